@@ -20,11 +20,12 @@ enum amqp_type {
     AMQP_CHANNEL_OPEN,
     AMQP_CHANNEL_OPEN_OK,
     AMQP_SELECT,  /* confirm.select; flags: 0 */
-    AMQP_CONSUME, /* and basic.qos: tag is the prefetch; flags: AMQP_NO_ACK */
+    AMQP_CONSUME, /* and basic.qos: tag is the prefetch; flags: AMQP_NO_ACK; key: the number of
+                   * consumers that it stands for, where 0 means one */
     AMQP_PUBLISH,
     AMQP_CONFIRM, /* basic.ack of the broker */
     AMQP_NACK,    /* the broker did not take it */
-    AMQP_DELIVER,
+    AMQP_DELIVER, /* tag: the delivery tag, and above 32 bits the consumer's index */
     AMQP_ACK,
     AMQP_CLOSE, /* of the channel, and its answer */
     AMQP_HEARTBEAT,

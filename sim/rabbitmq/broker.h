@@ -66,7 +66,8 @@ struct entry {
     /* The connection that waits for its confirm; 0: none does. */
     uint32_t asker, asker_serial;
     uint32_t older, newer; /* in a quorum queue: by its index in the log */
-    uint32_t outcome;      /* enum amqp_outcome, in ENTRY_ACKING */
+    uint16_t outcome;      /* enum amqp_outcome, in ENTRY_ACKING */
+    uint16_t consumer;     /* The index of its consumer among those of one connection. */
     uint64_t tag;          /* of its publisher; in a quorum queue its command */
 };
 
@@ -104,7 +105,9 @@ struct channel {
     uint32_t bound;         /* 1: it has one */
     uint32_t relay;         /* a socket to the broker that has the queue; 0: it is this one */
     uint32_t consumer;      /* the component whose messages go out here; 0: none consumes */
-    uint32_t unused;
+    /* Each of a connection's consumers may have `prefetch` messages, and `in_hand` is their sum. */
+    uint16_t consumer_count, next_consumer;
+    struct vector unacked_counts; /* uint32_t for each consumer, if a classic queue has several */
 };
 
 /* What a consumer had when it left, for who looks at the queue (sim/worker/queue_view.h): one row
@@ -293,6 +296,13 @@ void queue_load(struct world *world, uint32_t id); /* what the files held is in 
 void queue_settle(struct world *world, uint32_t id, uint32_t entry);
 void queue_expired(struct world *world, uint32_t id);
 
+/* --- broker_consumers.c ----------------------------------------------------------------------- */
+
+/* Assigns the entry to the next consumer that may have one more.  Returns its channel, or 0. */
+uint32_t consumers_assign(struct world *world, struct broker *b, struct entry *e);
+/* Frees the prefetch slot of an entry, on a connection with several consumers. */
+void consumers_release(const struct world *world, struct channel *c, const struct entry *e);
+
 /* --- broker_channels.c: connections ----------------------------------------------------------- */
 
 /* False: the socket is no channel's. */
@@ -301,8 +311,6 @@ void channels_read(struct world *world, uint32_t id, const struct payload *paylo
 void channels_go_on(struct world *world, uint32_t id); /* those that stopped reading */
 void channels_beat(struct world *world, uint32_t id, const struct payload *payload);
 void channels_tick(struct world *world, uint32_t id, const struct payload *payload);
-/* The consumer that is next and may have one more; 0: none. */
-uint32_t channels_consumer(struct world *world, struct broker *b);
 void channels_hand(struct world *world, uint32_t id, uint32_t channel, uint32_t entry);
 /* Sends a message to the consumer behind the socket; false: the kernel has no room. */
 bool channels_deliver(struct world *world, uint32_t id, uint32_t socket, uint32_t entry);

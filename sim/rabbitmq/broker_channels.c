@@ -118,6 +118,7 @@ void channels_forget(struct world *world, uint32_t id)
     exclusive_forget(world, id);
     for (uint32_t i = 1; i <= b->channels.count; i++) {
         held_drop(world, channel_at(world, b, i));
+        vector_clear(&world->region, &channel_at(world, b, i)->unacked_counts);
         if (channel_at(world, b, i)->socket != 0)
             track_over(world, channel_at(world, b, i)->socket, TRACK_TO_BROKER);
     }
@@ -144,10 +145,11 @@ void channels_answer(struct world *world, uint32_t id, const struct confirm *to,
 bool channels_deliver(struct world *world, uint32_t id, uint32_t socket, uint32_t entry)
 {
     const struct entry *e = entry_at(world, broker_of(world, id), entry);
-    const struct message deliver = {.bytes = amqp_deliver_bytes(e->body_bytes),
-                                    .type = AMQP_DELIVER,
-                                    .flags = e->flags,
-                                    .amqp = {e->key, e->write, e->body_bytes, entry}};
+    const struct message deliver = {
+        .bytes = amqp_deliver_bytes(e->body_bytes),
+        .type = AMQP_DELIVER,
+        .flags = e->flags,
+        .amqp = {e->key, e->write, e->body_bytes, (uint64_t)e->consumer << 32 | entry}};
     if (!tcp_send(world, socket, id, &deliver))
         return false;
     track_copy(world, e->write);
@@ -172,22 +174,6 @@ static void channel_write(struct world *world, uint32_t id, uint32_t channel)
         row_list_take_out(entry_links(world, b), &c->unacked, entry);
         queue_settle(world, id, entry);
     }
-}
-
-uint32_t channels_consumer(struct world *world, struct broker *b)
-{
-    uint32_t channel = b->channels.count == 0 ? 0 : b->turn % b->channels.count;
-    for (uint32_t i = 0; i < b->channels.count; i++) {
-        channel = channel == b->channels.count ? 1 : channel + 1;
-        const struct channel *c = channel_at(world, b, channel);
-        bool takes = c->socket != 0 && (c->flags & CHANNEL_CONSUMES) != 0 &&
-                     (c->flags & CHANNEL_CLOSED) == 0;
-        if (!takes || (c->prefetch != 0 && c->in_hand >= c->prefetch))
-            continue;
-        b->turn = channel % b->channels.count;
-        return channel;
-    }
-    return 0;
 }
 
 void channels_hand(struct world *world, uint32_t id, uint32_t channel, uint32_t entry)
@@ -262,6 +248,7 @@ COLD static void consume(struct world *world, uint32_t id, uint32_t channel,
     queue_note_return(world, id, c->consumer, 0);
     c->flags |= CHANNEL_CONSUMES | ((what->flags & AMQP_NO_ACK) != 0 ? CHANNEL_NO_ACK : 0);
     c->prefetch = (c->flags & CHANNEL_NO_ACK) != 0 ? 0 : (uint32_t)what->amqp.tag;
+    c->consumer_count = what->amqp.key != 0 ? (uint16_t)what->amqp.key : 1;
     world_after(world, TICK_NS, id, BROKER_EVENT_TICK, &payload);
     if (raft_is(world, id))
         raft_consume(world, id, channel);

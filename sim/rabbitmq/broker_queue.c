@@ -156,7 +156,7 @@ void queue_acked(struct world *world, uint32_t id, uint32_t channel, const struc
     row_list_take_out(entry_links(world, b), &channel_at(world, b, channel)->unacked,
                       (uint32_t)tag);
     e->state = ENTRY_ACKING;
-    e->outcome = amqp_outcome_of(ack);
+    e->outcome = (uint16_t)amqp_outcome_of(ack);
     mail_put(world, b, (uint32_t)tag);
 }
 
@@ -288,10 +288,12 @@ static void shorten(struct world *world, uint32_t id)
 static void hand_out(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
-    uint32_t channel;
-    while (b->ready.first != 0 && (channel = channels_consumer(world, b)) != 0) {
+    while (b->ready.first != 0) {
         uint32_t entry = b->ready.first;
         struct entry *e = entry_at(world, b, entry);
+        uint32_t channel = consumers_assign(world, b, e);
+        if (channel == 0)
+            return;
         queue_pull(world, b, entry);
         e->state = ENTRY_UNACKED;
         queue_count_memory(world, id, e);
@@ -336,8 +338,12 @@ static void mail_read(struct world *world, uint32_t id)
             continue;
         }
         b->unacked_count--;
-        if (e->channel != 0)
-            channel_at(world, b, e->channel)->in_hand--;
+        if (e->channel != 0) {
+            struct channel *c = channel_at(world, b, e->channel);
+            c->in_hand--;
+            if (c->consumer_count > 1)
+                consumers_release(world, c, e);
+        }
         if (e->outcome != OUTCOME_ACKED) {
             entry_nacked(world, id, entry);
             continue;
@@ -420,6 +426,7 @@ void queue_take_back(struct world *world, uint32_t id, uint32_t channel)
     }
     c->unsent = 0;
     c->in_hand = 0;
+    vector_clear(&world->region, &c->unacked_counts);
     if (count != 0)
         queue_note_return(world, id, c->consumer, count);
 }

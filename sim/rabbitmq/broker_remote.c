@@ -162,6 +162,7 @@ void remote_consume(struct world *world, uint32_t id, uint32_t channel)
     struct channel *c = channel_at(world, b, channel);
     struct message consume = amqp_message(AMQP_CONSUME);
     consume.amqp.tag = c->prefetch;
+    consume.amqp.key = c->consumer_count;
     consume.flags = (c->flags & CHANNEL_NO_ACK) != 0 ? AMQP_NO_ACK : 0;
     if (b->listed != 0)
         c->relay = way_open(world, id, &consume);

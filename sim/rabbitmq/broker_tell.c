@@ -9,7 +9,9 @@ static uint64_t consumers(const struct world *world, const struct broker *b)
 {
     uint64_t count = 0;
     for (uint32_t i = 1; i <= b->channels.count; i++)
-        count += (channel_at(world, b, i)->flags & CHANNEL_CONSUMES) != 0;
+        count += (channel_at(world, b, i)->flags & CHANNEL_CONSUMES) != 0
+                     ? channel_at(world, b, i)->consumer_count
+                     : 0;
     return count;
 }
 

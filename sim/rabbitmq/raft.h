@@ -32,7 +32,7 @@ enum raft_op {
 /* A command, shared by all nodes; told by its row. */
 struct raft_command {
     uint64_t key;
-    uint64_t tag;   /* for its publisher's confirm */
+    uint64_t tag;   /* for its publisher's confirm; a consumer's index; how many consumers begin */
     uint64_t at_ns; /* a leader took it into its log: what the queue goes by */
     uint32_t born;  /* tells it from earlier ones in the same row */
     uint32_t index; /* in the log, once it is done */
@@ -81,7 +81,8 @@ enum raft_role { RAFT_FOLLOWER, RAFT_CANDIDATE, RAFT_LEADER };
 struct raft_consumer {
     uint32_t node, channel, serial;
     uint32_t prefetch, in_hand; /* 0: no limit */
-    uint32_t no_ack;
+    uint16_t no_ack;
+    uint16_t index;  /* Among the consumers of its connection. */
     uint32_t unsent; /* where it is connected: the first that is not written */
     struct row_list unacked;
 };

@@ -9,10 +9,11 @@
 #include "sim/net/tcp/tcp.h"
 #include "sim/rabbitmq/broker.h"
 
+/* Returns a connection's first consumer in a row beyond `after`, or 0. */
 static uint32_t consumer_find(const struct world *world, const struct raft *r, uint32_t node,
-                              uint32_t channel, uint32_t serial)
+                              uint32_t channel, uint32_t serial, uint32_t after)
 {
-    for (uint32_t i = 1; i <= r->consumers.count; i++) {
+    for (uint32_t i = after + 1; i <= r->consumers.count; i++) {
         const struct raft_consumer *c = raft_consumer_at(world, r, i);
         if (c->node == node && c->channel == channel && c->serial == serial)
             return i;
@@ -44,13 +45,14 @@ void raft_publish(struct world *world, uint32_t id, uint32_t channel, const stru
 }
 
 static void propose_for(struct world *world, uint32_t id, uint32_t channel, enum raft_op op,
-                        uint32_t argument)
+                        uint32_t argument, uint32_t tag)
 {
     const struct channel *c = channel_at(world, broker_of(world, id), channel);
     const struct raft_command command = {.op = (uint8_t)op,
                                          .channel = channel,
                                          .serial = c->serial,
                                          .argument = argument,
+                                         .tag = tag,
                                          .key = c->consumer,
                                          .flags = (c->flags & CHANNEL_NO_ACK) != 0};
     raft_propose(world, id, &command);
@@ -58,8 +60,8 @@ static void propose_for(struct world *world, uint32_t id, uint32_t channel, enum
 
 void raft_consume(struct world *world, uint32_t id, uint32_t channel)
 {
-    propose_for(world, id, channel, RAFT_CONSUME,
-                channel_at(world, broker_of(world, id), channel)->prefetch);
+    const struct channel *c = channel_at(world, broker_of(world, id), channel);
+    propose_for(world, id, channel, RAFT_CONSUME, c->prefetch, c->consumer_count);
 }
 
 void raft_acked(struct world *world, uint32_t id, uint32_t channel, const struct message *ack)
@@ -78,14 +80,14 @@ void raft_acked(struct world *world, uint32_t id, uint32_t channel, const struct
     if (consumer->node != id || consumer->channel != channel)
         return;
     e->state = ENTRY_ACKING;
-    propose_for(world, id, channel, ops[amqp_outcome_of(ack)], (uint32_t)e->place);
+    propose_for(world, id, channel, ops[amqp_outcome_of(ack)], (uint32_t)e->place, consumer->index);
 }
 
 void raft_cancel(struct world *world, uint32_t id, uint32_t channel)
 {
     if (broker_serves(broker_of(world, id)) &&
         (channel_at(world, broker_of(world, id), channel)->flags & CHANNEL_CONSUMES) != 0)
-        propose_for(world, id, channel, RAFT_CANCEL, 0);
+        propose_for(world, id, channel, RAFT_CANCEL, 0, 0);
 }
 
 /* --- messages --------------------------------------------------------------------------------- */
@@ -149,7 +151,8 @@ static void write_out(struct world *world, uint32_t id, uint32_t consumer)
         return; /* it left, and its messages will come back */
     while (to->unsent != 0 && tcp_writable(world, c->socket, id)) {
         uint32_t entry = to->unsent;
-        const struct entry *e = entry_at(world, b, entry);
+        struct entry *e = entry_at(world, b, entry);
+        e->consumer = to->index;
         if (e->stored == 0 && !channels_deliver(world, id, c->socket, entry))
             return; /* the body of one that was in a snapshot is gone */
         to->unsent = e->after;
@@ -163,10 +166,9 @@ static void write_out(struct world *world, uint32_t id, uint32_t consumer)
 void raft_write_out(struct world *world, uint32_t id, uint32_t channel)
 {
     const struct broker *b = broker_of(world, id);
-    uint32_t consumer =
-        consumer_find(world, &b->raft, id, channel, channel_at(world, b, channel)->serial);
-    if (consumer != 0)
-        write_out(world, id, consumer);
+    uint32_t serial = channel_at(world, b, channel)->serial;
+    for (uint32_t i = 0; (i = consumer_find(world, &b->raft, id, channel, serial, i)) != 0;)
+        write_out(world, id, i);
 }
 
 static uint32_t consumer_next(const struct world *world, struct raft *r)
@@ -213,8 +215,8 @@ static void check_out(struct world *world, uint32_t id)
     }
 }
 
-/* `component`: whose it was, where that is known. */
-static void consumer_leaves(struct world *world, uint32_t id, uint32_t consumer, uint32_t component)
+/* Returns the number of messages that go back to the queue. */
+static uint32_t consumer_leaves(struct world *world, uint32_t id, uint32_t consumer)
 {
     struct broker *b = broker_of(world, id);
     struct raft_consumer *c = raft_consumer_at(world, &b->raft, consumer);
@@ -236,8 +238,7 @@ static void consumer_leaves(struct world *world, uint32_t id, uint32_t consumer,
             trace(world, id, TRACE_REQUEUED, e->write, 0);
     }
     *c = (struct raft_consumer){0};
-    if (count != 0)
-        queue_note_return(world, id, component, count);
+    return count;
 }
 
 /* --- commands --------------------------------------------------------------------------------- */
@@ -289,7 +290,10 @@ static void entry_return(struct world *world, uint32_t id, uint32_t entry)
 static void settle(struct world *world, uint32_t id, const struct raft_command *c)
 {
     struct broker *b = broker_of(world, id);
-    uint32_t consumer = consumer_find(world, &b->raft, c->node, c->channel, c->serial);
+    uint32_t consumer = 0;
+    do
+        consumer = consumer_find(world, &b->raft, c->node, c->channel, c->serial, consumer);
+    while (consumer != 0 && raft_consumer_at(world, &b->raft, consumer)->index != c->tag);
     struct raft_consumer *from = consumer == 0 ? NULL : raft_consumer_at(world, &b->raft, consumer);
     uint32_t entry = from == NULL ? 0 : from->unacked.first;
     while (entry != 0 && entry_at(world, b, entry)->place != c->argument)
@@ -312,18 +316,31 @@ static void consume(struct world *world, uint32_t id, const struct raft_command 
     struct raft *r = &broker_of(world, id)->raft;
     uint32_t consumer = 1;
     queue_note_return(world, id, (uint32_t)c->key, 0);
-    if (consumer_find(world, r, c->node, c->channel, c->serial) != 0)
+    if (consumer_find(world, r, c->node, c->channel, c->serial, 0) != 0)
         return; /* it came back in the meantime */
-    while (consumer <= r->consumers.count && raft_consumer_at(world, r, consumer)->node != 0)
-        consumer++;
-    if (consumer > r->consumers.count &&
-        vector_push(&world->region, &r->consumers, sizeof(struct raft_consumer)) == NULL)
-        return;
-    *raft_consumer_at(world, r, consumer) = (struct raft_consumer){.node = c->node,
-                                                                   .channel = c->channel,
-                                                                   .serial = c->serial,
-                                                                   .prefetch = c->argument,
-                                                                   .no_ack = c->flags};
+    for (uint16_t index = 0; index < c->tag; index++) {
+        while (consumer <= r->consumers.count && raft_consumer_at(world, r, consumer)->node != 0)
+            consumer++;
+        if (consumer > r->consumers.count &&
+            vector_push(&world->region, &r->consumers, sizeof(struct raft_consumer)) == NULL)
+            return;
+        *raft_consumer_at(world, r, consumer) = (struct raft_consumer){.node = c->node,
+                                                                       .channel = c->channel,
+                                                                       .serial = c->serial,
+                                                                       .prefetch = c->argument,
+                                                                       .no_ack = c->flags,
+                                                                       .index = index};
+    }
+}
+
+static void connection_cancel(struct world *world, uint32_t id, const struct raft_command *c)
+{
+    const struct raft *r = &broker_of(world, id)->raft;
+    uint32_t returned = 0;
+    for (uint32_t i = 0; (i = consumer_find(world, r, c->node, c->channel, c->serial, i)) != 0;)
+        returned += consumer_leaves(world, id, i);
+    if (returned != 0)
+        queue_note_return(world, id, (uint32_t)c->key, returned);
 }
 
 /* It may only have been out of reach: then its consumers are still there, and come back. */
@@ -332,7 +349,7 @@ static void node_leaves(struct world *world, uint32_t id, uint32_t node)
     const struct broker *b = broker_of(world, id);
     for (uint32_t i = 1; i <= b->raft.consumers.count; i++)
         if (raft_consumer_at(world, &b->raft, i)->node == node)
-            consumer_leaves(world, id, i, 0);
+            consumer_leaves(world, id, i);
     for (uint32_t i = 1; node == id && i <= b->channels.count; i++)
         if (channel_at(world, b, i)->socket != 0 &&
             (channel_at(world, b, i)->flags & (CHANNEL_CONSUMES | CHANNEL_CLOSED)) ==
@@ -360,7 +377,6 @@ void raft_apply(struct world *world, uint32_t id, uint32_t command)
 {
     struct raft *r = &broker_of(world, id)->raft;
     struct raft_command *c = raft_command(world, command);
-    uint32_t consumer;
     if (c->number == 0 || seen_before(world, r, c))
         return;
     c->index = r->applied;
@@ -380,9 +396,7 @@ void raft_apply(struct world *world, uint32_t id, uint32_t command)
         settle(world, id, c);
         break;
     case RAFT_CANCEL:
-        consumer = consumer_find(world, r, c->node, c->channel, c->serial);
-        if (consumer != 0)
-            consumer_leaves(world, id, consumer, (uint32_t)c->key);
+        connection_cancel(world, id, c);
         break;
     case RAFT_NODE_GONE:
         node_leaves(world, id, c->argument);
@@ -410,11 +424,15 @@ void raft_apply(struct world *world, uint32_t id, uint32_t command)
 uint64_t raft_oldest_ns(const struct world *world, uint32_t id, uint32_t channel)
 {
     const struct broker *b = broker_of(world, id);
-    uint32_t consumer =
-        consumer_find(world, &b->raft, id, channel, channel_at(world, b, channel)->serial);
-    uint32_t first = consumer == 0 ? 0 : raft_consumer_at(world, &b->raft, consumer)->unacked.first;
-    const struct entry *oldest = first == 0 ? NULL : entry_at(world, b, first);
-    return oldest == NULL || oldest->state != ENTRY_UNACKED ? 0 : oldest->given_ns;
+    uint32_t serial = channel_at(world, b, channel)->serial;
+    uint64_t oldest_ns = 0;
+    for (uint32_t i = 0; (i = consumer_find(world, &b->raft, id, channel, serial, i)) != 0;) {
+        uint32_t first = raft_consumer_at(world, &b->raft, i)->unacked.first;
+        const struct entry *e = first == 0 ? NULL : entry_at(world, b, first);
+        if (e != NULL && e->state == ENTRY_UNACKED && (oldest_ns == 0 || e->given_ns < oldest_ns))
+            oldest_ns = e->given_ns;
+    }
+    return oldest_ns;
 }
 
 /* The node has nothing any more: its disk is a new one, or it gets another's snapshot. */

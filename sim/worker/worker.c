@@ -83,6 +83,9 @@ COLD static void consumes(struct world *world, uint32_t id, const struct message
     struct worker *w = worker_of(world, id);
     struct message consume = amqp_message(AMQP_CONSUME);
     consume.amqp.tag = parameter_get(world, id, WORKER_PREFETCH);
+    consumers_reset(world, id);
+    consume.amqp.key = w->consumers.count;
+    consume.bytes *= w->consumers.count != 0 ? w->consumers.count : 1;
     consume.flags = parameter_get(world, id, WORKER_ACK) == ACK_NONE ? AMQP_NO_ACK : 0;
     w->heartbeat_ns = opened->amqp.tag;
     w->state = WORKER_CONSUMES;
@@ -369,7 +372,8 @@ static void worker_changed(struct world *world, uint32_t id, unsigned parameter)
         tasks_begin(world, id);
         return;
     }
-    if (parameter == WORKER_FROM || parameter == WORKER_PREFETCH || parameter == WORKER_ACK) {
+    if (parameter == WORKER_FROM || parameter == WORKER_PREFETCH || parameter == WORKER_ACK ||
+        parameter == WORKER_CONCURRENCY) {
         if (w->on.socket != 0)
             closes(world, id);
         if (w->state == WORKER_AWAY)

@@ -69,8 +69,12 @@ struct task {
     uint32_t connection; /* on which it came, as `connections` counts */
     uint32_t acked;      /* 1: acked already, so the broker will not deliver it again */
     uint32_t run;        /* The run of its route, while it has one. */
-    uint32_t epoch;      /* of a Kafka record: its leader epoch */
-    uint64_t failures;   /* Of this delivery from RabbitMQ. */
+    union {
+        uint32_t epoch;    /* of a Kafka record: its leader epoch */
+        uint32_t consumer; /* The index of the RabbitMQ consumer that received it. */
+    };
+    uint32_t failures;      /* Of this delivery from RabbitMQ. */
+    uint32_t next_buffered; /* The next waiting task of that consumer, or 0. */
 };
 
 enum worker_state { WORKER_DOWN, WORKER_AWAY, WORKER_CONNECTS, WORKER_CONSUMES, WORKER_ENDS };
@@ -104,6 +108,7 @@ struct worker {
     uint32_t route;           /* The component that `route=` names, or 0. */
     uint32_t awaits_schedule; /* Its shutdown waits for a scheduled run. */
     struct publishers dead_letters;
+    struct vector consumers;   /* It is empty if all threads share one RabbitMQ consumer. */
     struct vector unsent_acks; /* struct message: acks that wait for room in the send buffer */
 };
 
@@ -134,6 +139,7 @@ void worker_leaves(struct world *world, uint32_t id); /* it ends as soon as it m
 
 void tasks_take(struct world *world, uint32_t id, const struct message *what);
 void tasks_begin(struct world *world, uint32_t id); /* as many as there are threads */
+void tasks_start(struct world *world, uint32_t id, uint32_t task); /* A thread takes it. */
 void tasks_done(struct world *world, uint32_t id, uint32_t task);
 void tasks_cut_off(struct world *world, uint32_t id);    /* the connection is gone */
 void tasks_forget(struct world *world, uint32_t id);     /* the process is gone */
@@ -191,6 +197,16 @@ void listeners_poll(struct world *world, uint32_t id, bool may_take);
 void listener_commit_processed(struct world *world, uint32_t id, uint32_t task);
 /* Ends a failed task, and seeks back to the records that its thread has not processed. */
 void listener_seek(struct world *world, uint32_t id, uint32_t task, bool repeats_task);
+
+/* --- consumers.c ------------------------------------------------------------------------------ */
+
+/* Returns how many RabbitMQ consumers `concurrency` asks for, or 0 if it is not set. */
+uint32_t consumers_wanted(const struct world *world, uint32_t id);
+/* Creates the consumers anew, and gives them the tasks that the last connection has left. */
+void consumers_reset(struct world *world, uint32_t id);
+void consumers_start_tasks(struct world *world, uint32_t id);
+void consumer_buffer_task(struct world *world, uint32_t id, uint32_t task);
+void consumer_end_task(struct world *world, uint32_t id, uint32_t task);
 
 /* --- error_handler.c -------------------------------------------------------------------------- */
 

@@ -19,13 +19,15 @@ const struct parameter worker_parameters[] = {
     [WORKER_WORK] = {"work", UNIT_DURATION, 0, YEAR_NS, "10ms", NULL, true,
                      "Processing time per message, without using CPU",
                      "메시지당 처리 시간. CPU는 사용하지 않습니다"},
-    [WORKER_THREADS] =
-        {"threads", UNIT_COUNT, 1, 100000, "1", NULL, true,
-         "Messages processed concurrently, even from one Kafka partition (see concurrency)",
-         "동시에 처리하는 메시지 수. Kafka 파티션 하나도 병렬로 처리합니다(concurrency 참고)"},
-    [WORKER_PREFETCH] = {"prefetch", UNIT_COUNT, 0, 65535, "250", NULL, true,
-                         "Maximum unacknowledged messages. 0 means no limit",
-                         "ack 없이 미리 받아 둘 수 있는 메시지 수. 0이면 제한이 없습니다"},
+    [WORKER_THREADS] = {"threads", UNIT_COUNT, 1, 100000, "1", NULL, true,
+                        "Threads that share one consumer, with its prefetch or its Kafka "
+                        "partitions. For a Spring listener, use concurrency",
+                        "컨슈머 하나의 prefetch나 Kafka 파티션을 공유하는 스레드 수. Spring "
+                        "리스너에는 concurrency를 사용합니다"},
+    [WORKER_PREFETCH] =
+        {"prefetch", UNIT_COUNT, 0, 65535, "250", NULL, true,
+         "Maximum unacknowledged messages per consumer. 0 means no limit",
+         "컨슈머마다 ack 없이 미리 받아 둘 수 있는 메시지 수. 0이면 제한이 없습니다"},
     [WORKER_ACK] =
         {"ack", UNIT_CHOICE, 0, 0, "after", "after|before|none", true,
          "When to acknowledge: after processing, before processing, or none (automatic ack on "
@@ -106,10 +108,11 @@ const struct parameter worker_parameters[] = {
          "프로세스 시작 후, 그리고 매 실행이 끝난 후 scheduled 라우트를 실행하기까지의 대기 시간"},
     LETTUCE_PARAMETER_ROWS(WORKER_LETTUCE),
     [WORKER_RETRY_ATTEMPTS] = REDISSON_RETRY_ROW,
-    [WORKER_CONCURRENCY] =
-        {"concurrency", UNIT_COUNT, 0, 100000, "no", "no=0", true,
-         "Kafka listener threads, in place of threads=. Each partition belongs to one thread",
-         "threads= 대신 쓰는 Kafka 리스너 스레드 수. 파티션 하나는 스레드 하나만 처리합니다"},
+    [WORKER_CONCURRENCY] = {"concurrency", UNIT_COUNT, 0, 100000, "no", "no=0", true,
+                            "Spring listener threads, in place of threads=. Each has its own "
+                            "RabbitMQ prefetch or its own Kafka partitions",
+                            "threads= 대신 쓰는 Spring 리스너 스레드 수. 스레드마다 RabbitMQ "
+                            "prefetch나 Kafka 파티션을 따로 가집니다"},
     [WORKER_MAX_POLL_RECORDS] =
         {"max.poll.records", UNIT_COUNT, 1, INT32_MAX, "500", NULL, true,
          "Maximum records per Kafka poll. All of them must be processed within max-poll-interval",

@@ -76,11 +76,14 @@ void tasks_take(struct world *world, uint32_t id, const struct message *what)
                       .state = TASK_WAITS,
                       .flags = what->flags,
                       .key = what->amqp.key,
-                      .tag = what->amqp.tag,
+                      .tag = (uint32_t)what->amqp.tag,
+                      .consumer = (uint32_t)(what->amqp.tag >> 32),
                       .connection = w->connections,
                       .acked = parameter_get(world, id, WORKER_ACK) == ACK_NONE};
     row_list_put_last(task_links(world, w), &w->waiting, task);
     w->waiting_count++;
+    if (w->consumers.count != 0)
+        consumer_buffer_task(world, id, task);
     trace(world, id, TRACE_WORK_GOT, what->amqp.write, w->waiting_count - 1);
 }
 
@@ -105,7 +108,7 @@ uint32_t tasks_read(struct world *world, uint32_t id, const struct reader_record
     return task;
 }
 
-static void task_start(struct world *world, uint32_t id, uint32_t task)
+void tasks_start(struct world *world, uint32_t id, uint32_t task)
 {
     struct worker *w = worker_of(world, id);
     struct task *t = task_at(world, w, task);
@@ -127,9 +130,13 @@ void tasks_begin(struct world *world, uint32_t id)
     struct worker *w = worker_of(world, id);
     if (w->reads != 0 ? w->reader.holds != 0 : w->state == WORKER_ENDS)
         return;
+    if (w->consumers.count != 0) {
+        consumers_start_tasks(world, id);
+        return;
+    }
     while (w->reader.listeners.count == 0 && w->waiting.first != 0 &&
            w->busy < parameter_get(world, id, WORKER_THREADS))
-        task_start(world, id, w->waiting.first);
+        tasks_start(world, id, w->waiting.first);
     for (uint32_t i = 0; w->waiting.first != 0 && i < w->reader.listeners.count; i++) {
         struct listener *listener = listener_at(world, &w->reader, i);
         uint32_t task = listener->next;
@@ -138,7 +145,7 @@ void tasks_begin(struct world *world, uint32_t id)
         listener->next = task_at(world, w, task)->after;
         listener->waiting--;
         listener->busy = 1;
-        task_start(world, id, task);
+        tasks_start(world, id, task);
     }
 }
 
@@ -149,6 +156,8 @@ void tasks_remove(struct world *world, uint32_t id, uint32_t task)
     bool runs = t->state == TASK_RUNS;
     if (runs && w->reader.listeners.count != 0)
         listener_of(world, &w->reader, t->connection)->busy = 0;
+    else if (runs && w->consumers.count != 0)
+        consumer_end_task(world, id, task);
     row_list_take_out(task_links(world, w), runs ? &w->running : &w->waiting, task);
     --*(runs ? &w->busy : &w->waiting_count);
     task_free(world, w, task);
@@ -212,6 +221,7 @@ void tasks_cut_off(struct world *world, uint32_t id)
         tasks_remove(world, id, task);
     }
     vector_clear(&world->region, &w->unsent_acks);
+    consumers_reset(world, id); /* Their buffers still name the removed tasks. */
 }
 
 void tasks_forget(struct world *world, uint32_t id)
@@ -231,6 +241,7 @@ void tasks_forget(struct world *world, uint32_t id)
     if (lost != 0)
         trace(world, id, TRACE_MESSAGES_LOST, lost, trace_lost(0, LOST_WORKER, 0));
     vector_clear(&world->region, &w->tasks);
+    vector_clear(&world->region, &w->consumers);
     vector_clear(&world->region, &w->unsent_acks);
     w->waiting = w->running = (struct row_list){0, 0};
     w->free = w->busy = w->waiting_count = 0;

@@ -105,9 +105,15 @@ static void kafka_records_are_processed_or_skipped(void **unused)
 
 static void rabbitmq_messages_are_processed_or_lost_with_a_cause(void **unused)
 {
-    static const char *const faults[] = {
-        "set w0 default-requeue-rejected=no", "set w0 prefetch=1", "set w1 max-failures=no",
-        "set w1 failure-backoff=50ms",        "restart mq2",       "kill mq"};
+    static const char *const faults[] = {"set w0 default-requeue-rejected=no",
+                                         "set w0 prefetch=1",
+                                         "set w1 max-failures=no",
+                                         "set w1 failure-backoff=50ms",
+                                         "restart mq2",
+                                         "kill mq",
+                                         "set w0 concurrency=3",
+                                         "set w0 concurrency=no",
+                                         "set w1 concurrency=2"};
     uint64_t rejected = 0;
     (void)unused;
     for (uint64_t seed = first_seed; seed < first_seed + seed_count; seed++) {
@@ -120,7 +126,9 @@ static void rabbitmq_messages_are_processed_or_lost_with_a_cause(void **unused)
         say(world, "add client orders on app-1 to=mq op=publish rate=40/s keys=40 confirms=yes");
         say(world, "add worker audit on app-1 from=dead work=0s");
         say(world, "add worker w0 on work-1 from=mq route=handle work=20ms threads=2");
-        say(world, "add worker w1 on work-1 from=mq2 route=handle work=20ms max-failures=3");
+        say(world,
+            "add worker w1 on work-1 from=mq2 route=handle work=20ms max-failures=3 concurrency=%u",
+            (unsigned)draw(5));
         inject_faults(world, faults, sizeof faults / sizeof *faults);
         plain_say(world, "set w0 default-requeue-rejected=no");
         plain_say(world, "set w1 max-failures=1");

@@ -1,0 +1,66 @@
+/*
+ * Which consumer of a classic queue gets the next message.
+ *
+ * A connection can have several consumers, as Spring's listener container opens them.  Each has its
+ * own prefetch limit and its own turn in the round robin.
+ */
+#include <assert.h>
+
+#include "sim/rabbitmq/broker.h"
+
+static uint32_t *consumer_unacked(const struct world *world, const struct channel *c,
+                                  uint32_t consumer)
+{
+    assert(consumer < c->unacked_counts.count);
+    return vector_at_sized(&world->region, &c->unacked_counts, consumer, sizeof(uint32_t));
+}
+
+/* Gives the entry to the connection's next consumer that is below its prefetch limit.  Returns
+ * false when the connection's turn is over. */
+static bool consumer_assign(struct world *world, struct channel *c, struct entry *e)
+{
+    if (!vector_reach(&world->region, &c->unacked_counts, c->consumer_count - 1, sizeof(uint32_t)))
+        return false; /* The region is full, so the world stops. */
+    bool is_full = c->prefetch != 0 && c->in_hand >= c->prefetch * c->consumer_count;
+    while (!is_full && c->next_consumer < c->consumer_count) {
+        uint32_t consumer = c->next_consumer++;
+        uint32_t *unacked = consumer_unacked(world, c, consumer);
+        if (c->prefetch != 0 && *unacked >= c->prefetch)
+            continue;
+        *unacked += (c->flags & CHANNEL_NO_ACK) == 0;
+        e->consumer = (uint16_t)consumer;
+        return true;
+    }
+    c->next_consumer = 0;
+    return false;
+}
+
+uint32_t consumers_assign(struct world *world, struct broker *b, struct entry *e)
+{
+    uint32_t channel = b->channels.count == 0 ? 0 : b->turn % b->channels.count;
+    for (uint32_t visits = b->channels.count; visits != 0; visits--) {
+        channel = channel == b->channels.count ? 1 : channel + 1;
+        struct channel *c = channel_at(world, b, channel);
+        if (c->socket == 0 || (c->flags & (CHANNEL_CONSUMES | CHANNEL_CLOSED)) != CHANNEL_CONSUMES)
+            continue;
+        if (c->consumer_count > 1) {
+            visits += c->next_consumer != 0; /* Its earlier consumers come after all others. */
+            if (!consumer_assign(world, c, e))
+                continue;
+            b->turn = channel - 1;
+            return channel;
+        }
+        if (c->prefetch != 0 && c->in_hand >= c->prefetch)
+            continue;
+        e->consumer = 0;
+        b->turn = channel % b->channels.count;
+        return channel;
+    }
+    return 0;
+}
+
+void consumers_release(const struct world *world, struct channel *c, const struct entry *e)
+{
+    assert(*consumer_unacked(world, c, e->consumer) != 0);
+    --*consumer_unacked(world, c, e->consumer);
+}
