@@ -89,6 +89,7 @@ COLD static void consumes(struct world *world, uint32_t id, const struct message
     consume.flags = parameter_get(world, id, WORKER_ACK) == ACK_NONE ? AMQP_NO_ACK : 0;
     w->heartbeat_ns = opened->amqp.tag;
     w->state = WORKER_CONSUMES;
+    w->last_opened = w->connections;
     w->tried = 0;
     trace(world, id, TRACE_CONNECTED, w->on.to, 0);
     tcp_send(world, w->on.socket, id, &consume);
@@ -108,8 +109,8 @@ static void hears(struct world *world, uint32_t id)
             closes(world, id);
         else if (what.type < AMQP_CHANNEL_OPEN_OK && amqp_next((enum amqp_type)what.type, &answer))
             tcp_send(world, w->on.socket, id, &answer);
-        else if (what.type == AMQP_CHANNEL_OPEN_OK)
-            consumes(world, id, &what);
+        else if (what.type == AMQP_CHANNEL_OPEN_OK && w->state != WORKER_ENDS)
+            consumes(world, id, &what); /* After SIGTERM, this would undo the shutdown. */
     }
     tasks_begin(world, id);
 }
@@ -229,13 +230,8 @@ static void ends(struct world *world, uint32_t id)
     struct worker *w = worker_of(world, id);
     if (!component_at(world, id)->up || w->state == WORKER_ENDS)
         return;
-    /* A handshake that finished later would start consuming, and undo the shutdown. */
-    bool in_handshake = w->state == WORKER_CONNECTS && w->on.socket != 0;
     w->state = WORKER_ENDS;
-    if (in_handshake)
-        closes(world, id);
-    else
-        leaves(world, id);
+    leaves(world, id);
 }
 
 void worker_proceed(struct world *world, uint32_t id)
@@ -274,7 +270,7 @@ static void happens(struct world *world, uint32_t id, unsigned what, const struc
             connects(world, id);
         break;
     case WORKER_EVENT_HANDSHAKE:
-        if (number == w->connections && w->state == WORKER_CONNECTS && w->on.socket != 0)
+        if (number == w->connections && number != w->last_opened && w->on.socket != 0)
             closes(world, id);
         break;
     case WORKER_EVENT_BEAT:

@@ -107,6 +107,7 @@ struct worker {
     struct reader reader;
     uint32_t route;           /* The component that `route=` names, or 0. */
     uint32_t awaits_schedule; /* Its shutdown waits for a scheduled run. */
+    uint64_t last_opened;     /* The number of the last connection on which it began to consume. */
     struct publishers dead_letters;
     struct vector consumers;   /* It is empty if all threads share one RabbitMQ consumer. */
     struct vector unsent_acks; /* struct message: acks that wait for room in the send buffer */

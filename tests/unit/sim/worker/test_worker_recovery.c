@@ -59,6 +59,24 @@ static void a_kafka_consumer_resumes(void **unused)
                                 "add client orders on app-1 to=mq rate=10/s count=5");
 }
 
+/* While the broker syncs its records, it refuses the OffsetFetch and reports no coordinator. */
+static void a_coordinator_that_resigns_after_the_assignment_is_asked_again(void **unused)
+{
+    (void)unused;
+    for (unsigned step = 0; step < 12; step++) {
+        struct world *world = world_with_broker(1 + step, "kafka", "auto-offset-reset=earliest");
+        plain_say(world, "network latency=0.5ms");
+        plain_say(world, "add client orders on app-1 to=mq rate=20/s count=30");
+        plain_run_ms(world, 2990 + 10 * step);
+        plain_say(world, "stop mq");
+        plain_run_ms(world, 8000);
+        plain_say(world, "start mq");
+        plain_run_ms(world, 30000);
+        same(world, "mail.done", 30);
+        plain_close(world);
+    }
+}
+
 static void a_rabbitmq_consumer_resumes(void **unused)
 {
     (void)unused;
@@ -99,6 +117,18 @@ static void sigterm_during_the_handshake_ends_the_worker(void **unused)
     }
 }
 
+static void the_handshake_timeout_also_ends_a_shutdown(void **unused)
+{
+    struct world *world = world_with_broker(1, "rabbitmq", "");
+    (void)unused;
+    plain_say(world, "pause mq");
+    plain_run_ms(world, 1000);
+    plain_say(world, "stop mail");
+    plain_run_ms(world, 10100);
+    assert_false(component_at(world, component_find(world, "mail"))->up);
+    plain_close(world);
+}
+
 static void acks_wait_for_room_in_the_send_buffer(void **unused)
 {
     struct world *world = world_with_broker(1, "rabbitmq", "prefetch=1000");
@@ -121,9 +151,11 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_kafka_consumer_resumes),
+        cmocka_unit_test(a_coordinator_that_resigns_after_the_assignment_is_asked_again),
         cmocka_unit_test(a_rabbitmq_consumer_resumes),
         cmocka_unit_test(a_lost_join_times_out),
         cmocka_unit_test(sigterm_during_the_handshake_ends_the_worker),
+        cmocka_unit_test(the_handshake_timeout_also_ends_a_shutdown),
         cmocka_unit_test(acks_wait_for_room_in_the_send_buffer),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
