@@ -55,7 +55,7 @@ static int find_in_spring(const struct kind *kind, const char *key)
         {"spring.kafka.listener.concurrency", "concurrency"},
         {"spring.kafka.listener.ack-mode", "commit"},
         {"spring.kafka.consumer.group-id", "group"},
-        {RABBIT "concurrency", "threads"},
+        {RABBIT "concurrency", "concurrency"},
         {RABBIT "prefetch", "prefetch"},
         {RABBIT "acknowledge-mode", "ack"},
         {RABBIT "default-requeue-rejected", "default-requeue-rejected"},

@@ -2,6 +2,8 @@
  * sim/server/walls.c. */
 #include "sim/walls.h"
 
+#include <string.h>
+
 #include "sim/balancer/balancer.h"
 #include "sim/engine/text_table.h"
 #include "sim/machine/cpu_use.h"
@@ -44,6 +46,8 @@ static const struct row {
         "커넥션 한도(maxconn)"}},
     {KIND_WORKER, "busy", "threads", "lag", NULL, {"thread pool (threads)",
         "스레드 풀(threads)"}},
+    {KIND_WORKER, "busy", "concurrency", "lag", NULL, {"listener threads (concurrency)",
+        "리스너 스레드(concurrency)"}},
     {KIND_RABBITMQ, "ready", "max-length", NULL, "dropped", {"queue length (max-length)",
         "큐 길이(max-length)"}},
     {KIND_POSTGRES, "connections", "max_connections", NULL, "rejected_connections", {
@@ -99,7 +103,9 @@ static void table_take(struct list *list)
         uint64_t limit = used.unit == UNIT_PERCENT
                              ? ALL
                              : parameter_by_name(list->world, list->id, row->setting);
-        if (limit == 0) /* none is set */
+        bool is_replaced = kind == KIND_WORKER && strcmp(row->setting, "threads") == 0 &&
+                           parameter_by_name(list->world, list->id, "concurrency") != 0;
+        if (limit == 0 || is_replaced) /* 0: none is set */
             continue;
         struct wall_sight *sight =
             add(list, (struct wall_sight){.words = row->words,

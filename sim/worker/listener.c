@@ -10,8 +10,9 @@
 
 uint32_t worker_threads(const struct world *world, uint32_t id)
 {
-    uint64_t concurrency =
-        worker_of(world, id)->reads != 0 ? parameter_get(world, id, WORKER_CONCURRENCY) : 0;
+    uint64_t concurrency = worker_of(world, id)->reads != 0
+                               ? parameter_get(world, id, WORKER_CONCURRENCY)
+                               : consumers_wanted(world, id);
     return (uint32_t)(concurrency != 0 ? concurrency : parameter_get(world, id, WORKER_THREADS));
 }
 
@@ -108,6 +109,22 @@ static void listener_commit(struct world *world, struct reader *r, uint32_t thre
     for (uint32_t i = thread; r->undone.count != 0 && i < r->parts.count; i += r->listeners.count)
         if (places_has(&r->undone, r->fetcher.first + i))
             poll_part_done(world, r, r->fetcher.first + i);
+}
+
+void listener_commit_processed(struct world *world, uint32_t id, uint32_t task)
+{
+    struct reader *r = &worker_of(world, id)->reader;
+    if (parameter_get(world, id, WORKER_COMMIT) != COMMIT_BATCH)
+        return;
+    uint32_t thread = listener_index(r, tasks_at(world, id, task)->connection);
+    const struct listener *listener = listener_at(world, r, thread);
+    listener_commit(world, r, thread);
+    poll_keep_undone(world, r, tasks_at(world, id, task));
+    for (uint32_t i = 0, next = listener->next; i < listener->waiting; i++) {
+        poll_keep_undone(world, r, tasks_at(world, id, next));
+        next = tasks_at(world, id, next)->after;
+    }
+    poll_commit(world, id);
 }
 
 void listeners_poll(struct world *world, uint32_t id, bool may_take)

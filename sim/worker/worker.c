@@ -83,9 +83,13 @@ COLD static void consumes(struct world *world, uint32_t id, const struct message
     struct worker *w = worker_of(world, id);
     struct message consume = amqp_message(AMQP_CONSUME);
     consume.amqp.tag = parameter_get(world, id, WORKER_PREFETCH);
+    consumers_reset(world, id);
+    consume.amqp.key = w->consumers.count;
+    consume.bytes *= w->consumers.count != 0 ? w->consumers.count : 1;
     consume.flags = parameter_get(world, id, WORKER_ACK) == ACK_NONE ? AMQP_NO_ACK : 0;
     w->heartbeat_ns = opened->amqp.tag;
     w->state = WORKER_CONSUMES;
+    w->last_opened = w->connections;
     w->tried = 0;
     trace(world, id, TRACE_CONNECTED, w->on.to, 0);
     tcp_send(world, w->on.socket, id, &consume);
@@ -105,8 +109,8 @@ static void hears(struct world *world, uint32_t id)
             closes(world, id);
         else if (what.type < AMQP_CHANNEL_OPEN_OK && amqp_next((enum amqp_type)what.type, &answer))
             tcp_send(world, w->on.socket, id, &answer);
-        else if (what.type == AMQP_CHANNEL_OPEN_OK)
-            consumes(world, id, &what);
+        else if (what.type == AMQP_CHANNEL_OPEN_OK && w->state != WORKER_ENDS)
+            consumes(world, id, &what); /* After SIGTERM, this would undo the shutdown. */
     }
     tasks_begin(world, id);
 }
@@ -142,6 +146,9 @@ static void worker_socket(struct world *world, uint32_t id, uint32_t connection,
     }
     case SOCKET_READABLE:
         hears(world, id);
+        break;
+    case SOCKET_WRITABLE:
+        tasks_flush_acks(world, id);
         break;
     case SOCKET_CLOSED:
         hears(world, id);
@@ -263,7 +270,7 @@ static void happens(struct world *world, uint32_t id, unsigned what, const struc
             connects(world, id);
         break;
     case WORKER_EVENT_HANDSHAKE:
-        if (number == w->connections && w->state == WORKER_CONNECTS && w->on.socket != 0)
+        if (number == w->connections && number != w->last_opened && w->on.socket != 0)
             closes(world, id);
         break;
     case WORKER_EVENT_BEAT:
@@ -361,7 +368,8 @@ static void worker_changed(struct world *world, uint32_t id, unsigned parameter)
         tasks_begin(world, id);
         return;
     }
-    if (parameter == WORKER_FROM || parameter == WORKER_PREFETCH || parameter == WORKER_ACK) {
+    if (parameter == WORKER_FROM || parameter == WORKER_PREFETCH || parameter == WORKER_ACK ||
+        parameter == WORKER_CONCURRENCY) {
         if (w->on.socket != 0)
             closes(world, id);
         if (w->state == WORKER_AWAY)

@@ -72,8 +72,12 @@ struct task {
     uint32_t connection; /* on which it came, as `connections` counts */
     uint32_t acked;      /* 1: acked already, so the broker will not deliver it again */
     uint32_t run;        /* The run of its route, while it has one. */
-    uint32_t epoch;      /* of a Kafka record: its leader epoch */
-    uint64_t failures;   /* Of this delivery from RabbitMQ. */
+    union {
+        uint32_t epoch;    /* of a Kafka record: its leader epoch */
+        uint32_t consumer; /* The index of the RabbitMQ consumer that received it. */
+    };
+    uint32_t failures;      /* Of this delivery from RabbitMQ. */
+    uint32_t next_buffered; /* The next waiting task of that consumer, or 0. */
 };
 
 enum worker_state { WORKER_DOWN, WORKER_AWAY, WORKER_CONNECTS, WORKER_CONSUMES, WORKER_ENDS };
@@ -106,7 +110,10 @@ struct worker {
     struct reader reader;
     uint32_t route;           /* The component that `route=` names, or 0. */
     uint32_t awaits_schedule; /* Its shutdown waits for a scheduled run. */
+    uint64_t last_opened;     /* The number of the last connection on which it began to consume. */
     struct publishers dead_letters;
+    struct vector consumers;   /* It is empty if all threads share one RabbitMQ consumer. */
+    struct vector unsent_acks; /* struct message: acks that wait for room in the send buffer */
 };
 
 /* The numbers of its events; u32[0]: that number, u32[1]: a task or a connection, u32[2]: the life
@@ -136,9 +143,11 @@ void worker_leaves(struct world *world, uint32_t id); /* it ends as soon as it m
 
 void tasks_take(struct world *world, uint32_t id, const struct message *what);
 void tasks_begin(struct world *world, uint32_t id); /* as many as there are threads */
+void tasks_start(struct world *world, uint32_t id, uint32_t task); /* A thread takes it. */
 void tasks_done(struct world *world, uint32_t id, uint32_t task);
-void tasks_cut_off(struct world *world, uint32_t id); /* the connection is gone */
-void tasks_forget(struct world *world, uint32_t id);  /* the process is gone */
+void tasks_cut_off(struct world *world, uint32_t id);    /* the connection is gone */
+void tasks_forget(struct world *world, uint32_t id);     /* the process is gone */
+void tasks_flush_acks(struct world *world, uint32_t id); /* The send buffer has room again. */
 /* Ends a running task that has failed.  RabbitMQ gets a nack unless it already has an ack. */
 void tasks_reject(struct world *world, uint32_t id, uint32_t task, bool requeue);
 /* Removes a running or waiting task, without a response to the broker. */
@@ -172,6 +181,10 @@ void poll_close(struct world *world, uint32_t id); /* it ends in good order */
 /* Makes a task of a buffered record, and returns the task. */
 uint32_t poll_take(struct world *world, uint32_t id, const struct reader_record *record);
 void poll_part_done(const struct world *world, struct reader *r, uint32_t place);
+/* Keeps the next commit from going past an unprocessed task. */
+void poll_keep_undone(const struct world *world, struct reader *r, const struct task *task);
+/* Commits the offsets that have changed, or does so when the pending commit has been answered. */
+void poll_commit(struct world *world, uint32_t id);
 
 void tasks_again(struct world *world, uint32_t id, uint32_t task); /* it came to nothing */
 struct task *tasks_at(const struct world *world, uint32_t id, uint32_t task);
@@ -184,14 +197,27 @@ uint32_t listeners_wanted(const struct world *world, uint32_t id);
 void listeners_create(struct world *world, uint32_t id);
 /* Each idle thread marks its last poll for the next commit, and polls again if `may_take`. */
 void listeners_poll(struct world *world, uint32_t id, bool may_take);
+/* With commit=batch, commits the records that a failed task's thread processed before that task. */
+void listener_commit_processed(struct world *world, uint32_t id, uint32_t task);
 /* Ends a failed task, and seeks back to the records that its thread has not processed. */
 void listener_seek(struct world *world, uint32_t id, uint32_t task, bool repeats_task);
+
+/* --- consumers.c ------------------------------------------------------------------------------ */
+
+/* Returns how many RabbitMQ consumers `concurrency` asks for, or 0 if it is not set. */
+uint32_t consumers_wanted(const struct world *world, uint32_t id);
+/* Creates the consumers anew, and gives them the tasks that the last connection has left. */
+void consumers_reset(struct world *world, uint32_t id);
+void consumers_start_tasks(struct world *world, uint32_t id);
+void consumer_buffer_task(struct world *world, uint32_t id, uint32_t task);
+void consumer_end_task(struct world *world, uint32_t id, uint32_t task);
 
 /* --- error_handler.c -------------------------------------------------------------------------- */
 
 #define DEAD_LETTER_COOKIE (1ull << 60) /* The low 32 bits are the publisher's index. */
 
-void error_handle(struct world *world, uint32_t id, uint32_t task); /* Its handler has failed. */
+/* The task's handler has failed.  `error` names the outcome, which stands for an exception type. */
+void error_handle(struct world *world, uint32_t id, uint32_t task, name_id error);
 void error_retry(struct world *world, uint32_t id, uint32_t task);
 /* Ends the tasks whose dead letters have been acknowledged or have failed. */
 void dead_letters_settle(struct world *world, uint32_t id);

@@ -249,7 +249,7 @@ static void rabbit_attempts_take(struct compose *compose, const struct compose_s
 static void rabbit_listener_take(struct compose *compose, const struct compose_service *service,
                                  struct given *given, bool has_calls)
 {
-    property_take(compose, service, given, RABBIT "concurrency", "threads");
+    property_take(compose, service, given, RABBIT "concurrency", "concurrency");
     if (property_has(service, RABBIT "acknowledge-mode", "none")) {
         given_try(given, "ack", "none");
         return;

@@ -21,12 +21,10 @@ static bool is_database(const struct world *world, uint32_t id)
     return sql_is_database(component_at(world, id)->kind);
 }
 
-/* `concurrency` replaces `threads`, but only for Kafka. */
+/* `concurrency` replaces `threads`. */
 static bool has_listeners(const struct world *world, uint32_t id)
 {
-    uint32_t broker = component_named(world, parameter_text(world, id, WORKER_FROM), 0);
-    return broker && component_at(world, broker)->kind == KIND_KAFKA &&
-           parameter_get(world, id, WORKER_CONCURRENCY) != 0;
+    return parameter_get(world, id, WORKER_CONCURRENCY) != 0;
 }
 
 static bool has_worker_threads(const struct world *world, uint32_t id)

@@ -109,10 +109,11 @@ static struct example examples[] = {
     {"a RabbitMQ listener's retries",
      {"compose.yaml", "services:\n  app:\n    image: shop/app\n    depends_on: [q, db]\n    "
                       "environment:\n      SPRING_RABBITMQ_LISTENER_SIMPLE_RETRY_ENABLED: "
-                      "\"true\"\n      SPRING_RABBITMQ_LISTENER_SIMPLE_PREFETCH: 5\n  q: {image: "
+                      "\"true\"\n      SPRING_RABBITMQ_LISTENER_SIMPLE_PREFETCH: 5\n"
+                      "      SPRING_RABBITMQ_LISTENER_SIMPLE_CONCURRENCY: 4\n  q: {image: "
                       "rabbitmq}\n  db: {image: mysql}\n"},
      IMPORT,
-     "max-failures=3|failure-backoff=1s|prefetch=5|!default-requeue",
+     "max-failures=3|failure-backoff=1s|prefetch=5|concurrency=4|!default-requeue",
      0},
     {"a cache lookup precedes the query",
      {CONFIG_YML, "spring.datasource.url: jdbc:mysql://db/a\nspring.data.redis.host: r\n",
