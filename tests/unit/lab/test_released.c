@@ -179,6 +179,10 @@ static void a_shared_run_opens_with_all_its_actions(void **state)
         {"0.7.0-worker", "processed by a worker\n", "kill db"},
         {"0.7.0-route", "900  runs ended with sold-out\n",
          "edit issue replace select \"n = select coupons 1 for update\""},
+        {"0.8.0", "9,050  succeeded\n", "add server web on web-1 maxThreads=4 external=20ms"},
+        {"0.8.0-worker", "processed by a worker\n", "kill db"},
+        {"0.8.0-route", "900  runs ended with sold-out\n",
+         "edit issue replace select \"n = select coupons 1 for update\""},
         {"0.8.0-failover", "1,042  not yet replicated to the promoted replica", "destroy redis-1"},
     };
     for (size_t i = 0; i < sizeof runs / sizeof *runs; i++) {
