@@ -55,22 +55,47 @@ class LongPollingTest {
     @Test
     void twoThreadsHoldTwentyPollsUntilTheTaxiReports() {
         TIMEOUTS.clear();
-        var polls = Stream.generate(() -> poll(7)).limit(20).toList();
+        var polls = Stream.generate(() -> poll(7, 0)).limit(20).toList();
         await().atMost(Duration.ofSeconds(25)).until(() -> TIMEOUTS.size() == 20);
         assertThat(polls).noneMatch(CompletableFuture::isDone);
 
-        RestClient.create().put().uri(url("/taxis/7")).body(new Position(37.5, 127)).retrieve().toBodilessEntity();
+        report(7, 37.5);
         assertThat(polls).allSatisfy(poll -> assertThat(poll.join().body()).contains("37.5"));
     }
 
     @Test
-    void pollWithoutAnUpdateEndsWith503() {
-        assertThat(poll(0).join().statusCode()).isEqualTo(503);
-        assertThat(TIMEOUTS).containsOnly(30_000L);
+    void positionThatChangesBetweenTwoPollsIsDelivered() {
+        report(8, 37.1);
+        assertThat(poll(8, 0).join().body()).contains("\"version\":1", "37.1");
+        report(8, 37.2);
+        assertThat(poll(8, 1).join().body()).contains("\"version\":2", "37.2");
+
+        var upToDate = poll(8, 2);
+        await().atMost(Duration.ofSeconds(25)).until(() -> app.getBean(Positions.class).countListeners(8) == 1);
+        report(8, 37.3);
+        assertThat(upToDate.join().body()).contains("\"version\":3", "37.3");
     }
 
-    private CompletableFuture<HttpResponse<String>> poll(long taxi) {
-        HttpRequest request = HttpRequest.newBuilder(url("/taxis/" + taxi + "/next")).build();
+    @Test
+    void versionFromBeforeARestartGetsTheLatestPosition() {
+        report(9, 37.4);
+        assertThat(poll(9, 500).join().body()).contains("\"version\":1", "37.4");
+    }
+
+    @Test
+    void pollWithoutAnUpdateEndsWith204AndLeavesNoListener() {
+        assertThat(poll(0, 0).join().statusCode()).isEqualTo(204);
+        assertThat(TIMEOUTS).containsOnly(30_000L);
+        await().atMost(Duration.ofSeconds(25)).until(() -> app.getBean(Positions.class).countListeners(0) == 0);
+    }
+
+    private static void report(long taxi, double latitude) {
+        RestClient.create().put().uri(url("/taxis/" + taxi)).body(new Position(latitude, 127))
+            .retrieve().toBodilessEntity();
+    }
+
+    private CompletableFuture<HttpResponse<String>> poll(long taxi, long seen) {
+        HttpRequest request = HttpRequest.newBuilder(url("/taxis/" + taxi + "/next?seen=" + seen)).build();
         return http.sendAsync(request, HttpResponse.BodyHandlers.ofString());
     }
 
