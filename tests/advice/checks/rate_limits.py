@@ -8,7 +8,7 @@ from web_servers import Backend, request, start_nginx
 from workspace import Workspace, expect, expect_equal
 
 
-@check("25.2", "25 limit_req burst=100 nodelay", "25 limit_req burst=100")
+@check("25.3", "25 limit_req burst=100 nodelay", "25 limit_req burst=100")
 def nginx_rejects_or_queues_a_burst(workspace: Workspace, block: str, token_bucket: str, leaky_bucket: str) -> None:
     app = Backend(workspace)
     # This line is a placeholder, because it belongs in nginx's http block and its size looks like a port.

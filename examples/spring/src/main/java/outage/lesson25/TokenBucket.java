@@ -1,6 +1,7 @@
 package outage.lesson25;
 
 import java.util.List;
+import org.springframework.dao.DataAccessException;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.data.redis.core.script.RedisScript;
 import org.springframework.stereotype.Component;
@@ -29,7 +30,11 @@ public class TokenBucket {
 
     public boolean tryAcquire(long userId) {
         List<String> keys = List.of("bucket:" + userId);
-        return redis.execute(LUA, keys, "100", "10");
+        try {
+            return redis.execute(LUA, keys, "100", "10");
+        } catch (DataAccessException redisIsDown) {
+            return true;  // Fail open: allow the request.
+        }
     }
     // end snippet
 }

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import outage.support.App;
 import outage.support.Comparison;
@@ -115,6 +116,19 @@ class RateLimitTest {
         assertThat(passed).isBetween(100L, 101 + refilled);
         assertThat(redis.getExpire("bucket:1")).isBetween(0L, 10L);
         await().atMost(TIMEOUT).until(() -> bucket.tryAcquire(1));
+    }
+
+    @Test
+    void tokenBucketFailsOpenAfterItsTimeout() {
+        assertThat(APP.getBean(LettuceConnectionFactory.class).getTimeout()).as("the default").isEqualTo(60_000);
+        try (Redis dying = new Redis("save \"\"");
+             var app = App.of(RateLimitApplication.class).with(dying).load("lesson25/application.properties").start()) {
+            TokenBucket bucket = app.getBean(TokenBucket.class);
+            await().atMost(TIMEOUT).until(() -> passing(200, i -> bucket.tryAcquire(1)) < 200);
+            dying.kill();
+            // Five calls would take five minutes with the default timeout.
+            await().atMost(Duration.ofSeconds(50)).until(() -> passing(5, i -> bucket.tryAcquire(1)) == 5);
+        }
     }
 
     @Test
