@@ -14,8 +14,8 @@ class FallbackConfig implements CachingConfigurer {
     // In a CachingConfigurer. By default, @Cacheable throws.
     // Before Boot 3.4, sync = true bypasses this handler.
     @Override public CacheErrorHandler errorHandler() {
-        // Failed evictions are also only logged, so stale
-        // entries remain until their TTL expires.
+        // A failed eviction leaves a stale entry until its TTL ends.
+        // Boot 4 logs it only with immediateWrites() (lesson 22).
         return new LoggingCacheErrorHandler();
     }
     // end snippet

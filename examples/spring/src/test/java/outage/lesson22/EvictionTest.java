@@ -1,8 +1,12 @@
 package outage.lesson22;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.within;
+import static org.awaitility.Awaitility.await;
+import static outage.support.Program.TIMEOUT;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -86,6 +90,29 @@ class EvictionTest {
             transaction.setRollbackOnly();
         });
         assertThat(prices.get(1)).isEqualTo(10_000);
+    }
+
+    @Test
+    void cacheEvictReturnsOnlyAfterTheDelete() {
+        REDIS.cli("CLIENT", "PAUSE", "" + TIMEOUT.toMillis(), "WRITE");
+        var change = CompletableFuture.runAsync(() -> APP.getBean(AnnotatedProducts.class).updateAndEvict(1, 15_000));
+        try {
+            await().atMost(TIMEOUT).until(() -> REDIS.info("blocked_clients").equals("1"));
+            await().during(Duration.ofMillis(200)).atMost(TIMEOUT).until(() -> !change.isDone());
+        } finally {
+            REDIS.cli("CLIENT", "UNPAUSE");
+        }
+        change.join();
+        assertThat(staleReads()).isZero();
+    }
+
+    @Test
+    void aFailedEvictionThrowsAfterTheCommit() {
+        REDIS.cli("CONFIG", "SET", "min-replicas-to-write", "1");
+        Throwable failure = catchThrowable(() -> APP.getBean(AnnotatedProducts.class).updateAndEvict(1, 15_000));
+        REDIS.cli("CONFIG", "SET", "min-replicas-to-write", "0");
+        assertThat(failure).hasStackTraceContaining("NOREPLICAS");
+        assertThat(APP.getBean(Products.class).findById(1L).orElseThrow().getPrice()).isEqualTo(15_000);
     }
 
     private long staleReads() {
