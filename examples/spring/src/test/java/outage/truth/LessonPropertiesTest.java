@@ -1,0 +1,105 @@
+package outage.truth;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static outage.support.Program.unchecked;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import outage.support.Boot;
+
+/**
+ * Spring Boot ignores a property that it does not know, so this test looks up each property of the lessons in the
+ * metadata of the running version. A property for the other version needs a comment above it that starts with "Boot 3"
+ * or "Boot 4", and the lesson must also show its replacement.
+ */
+class LessonPropertiesTest {
+    private static final Pattern FULL_NAME =
+        Pattern.compile("(?<![\\w.-])(spring|server|management|logging|resilience4j)\\.[a-z][\\w.-]*(\\*|\\w)");
+    /** Fix has room only for the end of a name, as in {@code real "hikari.connection-timeout: 250"}. */
+    private static final Pattern SHORT_NAME = Pattern.compile("^real \"([a-z]+([.-][a-z]+)+)(=|: )");
+    private static final Pattern VERSION_COMMENT = Pattern.compile("^# Boot (\\d)");
+    private static final String VERSION = Boot.isVersion4() ? "4" : "3";
+    private static final Map<String, JsonNode> METADATA = new HashMap<>();
+
+    @BeforeAll
+    static void readMetadata() throws IOException {
+        var files = ClassLoader.getSystemResources("META-INF/spring-configuration-metadata.json");
+        for (URL file : Collections.list(files)) {
+            try (InputStream json = file.openStream()) {
+                new ObjectMapper().readTree(json).path("properties")
+                    .forEach(property -> METADATA.put(property.get("name").asText(), property));
+            }
+        }
+    }
+
+    @Test
+    void everyPropertyInTheLessonsWorksOrNamesItsVersion() throws IOException {
+        try (Stream<Path> files = Files.walk(Path.of("../../lessons"))) {
+            var texts = files.filter(file -> file.toString().endsWith(".md")).toList();
+            assertThat(texts).hasSizeGreaterThanOrEqualTo(60).allSatisfy(file ->
+                assertThat(findIgnoredProperties(unchecked(() -> Files.readString(file)))).as("%s", file).isEmpty());
+        }
+    }
+
+    @Test
+    void aMisspelledOrReplacedPropertyIsFound() {
+        assertThat(findIgnoredProperties("Set `spring.data.redis.time-out`.")).hasSize(1);
+        assertThat(findIgnoredProperties("real \"threads.max-queue: 10\"")).hasSize(1);
+        assertThat(findIgnoredProperties("spring.redis.timeout=1s")).hasSize(1);
+        String both = "spring.http.client.read-timeout=1s\nspring.http.clients.read-timeout=1s";
+        assertThat(findIgnoredProperties(both)).hasSize(1);
+        assertThat(findIgnoredProperties("# Boot 3\nspring.http.client.read-timeout=1s"))
+            .hasSize(Boot.isVersion4() ? 1 : 0);
+    }
+
+    private static List<String> findIgnoredProperties(String text) {
+        List<String> ignored = new ArrayList<>();
+        String version = VERSION;
+        for (String line : text.lines().toList()) {
+            Matcher comment = VERSION_COMMENT.matcher(line);
+            if (comment.find()) version = comment.group(1);
+            if (line.startsWith("```")) version = VERSION;
+            for (String name : FULL_NAME.matcher(line).results().map(MatchResult::group).toList()) {
+                if (!isSupported(name) && (version.equals(VERSION) || !hasReplacement(text, name))) ignored.add(name);
+            }
+            Matcher shortName = SHORT_NAME.matcher(line);
+            if (shortName.find() && streamSupportedNames().noneMatch(n -> ("." + n).endsWith("." + shortName.group(1)))) {
+                ignored.add(shortName.group(1));
+            }
+        }
+        return ignored;
+    }
+
+    private static boolean isSupported(String name) {
+        return streamSupportedNames().anyMatch(known -> known.equals(name)
+            || name.endsWith("*") && known.startsWith(name.substring(0, name.length() - 1))
+            || name.startsWith(known + ".") && METADATA.get(known).path("type").asText().startsWith("java.util.Map"));
+    }
+
+    /** A deprecated property does not count, because Boot 4 lists some that it no longer reads as merely deprecated. */
+    private static Stream<String> streamSupportedNames() {
+        return METADATA.keySet().stream().filter(name -> !METADATA.get(name).has("deprecation"));
+    }
+
+    /** A property that was removed without a replacement needs none. */
+    private static boolean hasReplacement(String text, String name) {
+        JsonNode property = METADATA.get(name);
+        return property == null || text.contains(property.path("deprecation").path("replacement").asText(""));
+    }
+}
