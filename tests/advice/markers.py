@@ -11,6 +11,21 @@ MARKER = re.compile(r"\s*(?://|#|--|<!--) (?:(snippet|real|routes row): (.*?)|en
 COMMENT = re.compile(r"\s*(//|#|--|<!--|/?\*|$)")
 # The code of a `real:` marker must be within this many lines of code below it.
 REAL_CODE_LINES = 15
+# The folders below src/main and src/test that only one version of Spring Boot builds, and that version's name.
+VERSIONS = {"boot3": "Boot 3", "boot4": "Boot 4"}
+VERSION_FOLDER = re.compile(f"/({'|'.join(VERSIONS)})/")
+
+
+@dataclass
+class Region:
+    start: Line
+    lines: list[Line]
+    # A region in the shared sources has no version.
+    version: str | None
+
+    @property
+    def text(self) -> str:
+        return "\n".join(line.text for line in self.lines)
 
 
 @dataclass
@@ -25,13 +40,40 @@ class Markers:
 
 def read_markers(example: Path) -> Markers:
     markers = Markers()
-    for path in sorted([*example.glob("pom.xml"), *example.glob("src/**/*")], key=str):
+    regions: list[Region] = []
+    # A class keeps its place in a block when it moves from the shared sources into the versions' folders.
+    for path in sorted([*example.glob("pom.xml"), *example.glob("src/**/*")], key=lambda path: VERSION_FOLDER.sub("/java/", str(path))):
         if path.suffix in SUFFIXES and path.is_file():
-            read_file(path, markers)
+            folder = VERSION_FOLDER.search(str(path.relative_to(example)))
+            regions += read_file(path, VERSIONS[folder[1]] if folder else None, markers)
+    for region in select_regions(regions, markers):
+        lines = markers.snippets.setdefault(region.start.text, [])
+        if lines:
+            lines.append(Line(region.start.path, region.start.number, ""))
+        lines += region.lines
     return markers
 
 
-def read_file(path: Path, markers: Markers) -> None:
+def select_regions(regions: list[Region], markers: Markers) -> list[Region]:
+    """Returns the regions that the lessons show: first those for all versions, once each, and then each version's own."""
+    common, specific = [], []
+    for region in regions:
+        versions = {other.version for other in regions if (other.start.text, other.text) == (region.start.text, region.text)}
+        if not region.version:
+            common.append(region)
+        elif not versions.issuperset(VERSIONS.values()):
+            specific.append(region)
+            if region.version not in region.text:
+                text = f"this region of snippet {region.start.text} is only for {region.version}, so a comment in it must say `{region.version}`"
+                markers.errors.append(Line(region.start.path, region.start.number, text))
+        elif region.version == min(VERSIONS.values()):
+            common.append(region)
+    return common + sorted(specific, key=lambda region: region.version or "")
+
+
+def read_file(path: Path, version: str | None, markers: Markers) -> list[Region]:
+    """Adds the other markers to `markers`, and returns the regions of snippets."""
+    regions = []
     lines = path.read_text(encoding="utf-8").split("\n")
     start: Line | None = None
     body: list[Line] = []
@@ -51,23 +93,21 @@ def read_file(path: Path, markers: Markers) -> None:
                 markers.errors.append(Line(path, start.number, f"snippet {start.text} has no `end snippet`"))
             start, body = marker, []
         elif start:
-            add_region(start, body, markers)
+            if body:
+                regions.append(Region(start, dedent_lines(body), version))
+            else:
+                markers.errors.append(Line(path, start.number, f"snippet {start.text} is empty"))
             start = None
         else:
             markers.errors.append(Line(path, number, "`end snippet` has no `snippet:` above it"))
     if start:
         markers.errors.append(Line(path, start.number, f"snippet {start.text} has no `end snippet`"))
+    return regions
 
 
-def add_region(start: Line, body: list[Line], markers: Markers) -> None:
-    if not body:
-        markers.errors.append(Line(start.path, start.number, f"snippet {start.text} is empty"))
-        return
-    lines = markers.snippets.setdefault(start.text, [])
-    if lines:
-        lines.append(Line(start.path, start.number, ""))
+def dedent_lines(body: list[Line]) -> list[Line]:
     dedented = textwrap.dedent("\n".join(line.text for line in body)).split("\n")
-    lines += [Line(line.path, line.number, text) for line, text in zip(body, dedented)]
+    return [Line(line.path, line.number, text) for line, text in zip(body, dedented)]
 
 
 def missing_identifiers(text: str, code: str) -> list[str]:

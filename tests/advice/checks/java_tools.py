@@ -1,4 +1,5 @@
 """Kafka's tools and jcmd, on the libraries that Maven has resolved for examples/spring."""
+import os
 import shlex
 import time
 
@@ -7,6 +8,7 @@ from registry import check
 from web_servers import request
 from workspace import LOOPBACK, Process, Workspace, expect, expect_match
 
+BOOT = os.environ.get("OUTAGE_BOOT", "3")
 LOGBACK = """<configuration>
   <appender name="out" class="ch.qos.logback.core.ConsoleAppender"><encoder><pattern>%msg%n</pattern></encoder></appender>
   <root level="${level}"><appender-ref ref="out"/></root>
@@ -14,7 +16,7 @@ LOGBACK = """<configuration>
 
 
 def java(workspace: Workspace, main: str, level: str = "INFO") -> list[str]:
-    classpath = ROOT / "examples/spring/target/classpath"
+    classpath = ROOT / f"examples/spring/target/boot{BOOT}/classpath"
     expect(classpath.exists(), f"{classpath} is missing; ./check spring writes it")
     logging = workspace.write(f"logback-{level}.xml", LOGBACK.replace("${level}", level))
     options = ["-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", f"-Djava.io.tmpdir={workspace.folder}"]

@@ -2,7 +2,6 @@ package outage.lesson09;
 
 import java.util.Map;
 import java.util.function.Function;
-import org.springframework.boot.web.embedded.netty.NettyReactiveWebServerFactory;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Profile;
@@ -43,12 +42,7 @@ public class WebFluxChat implements WebFluxConfigurer {
         return new SimpleUrlHandlerMapping(Map.of("/chat", handler), -1);
     }
 
-    /** This and the next method are needed only because the other examples put Tomcat on the class path. */
-    @Bean
-    NettyReactiveWebServerFactory netty() {
-        return new NettyReactiveWebServerFactory();
-    }
-
+    /** This is needed only because the other examples put Tomcat on the class path. */
     @Override
     public WebSocketService getWebSocketService() {
         return new HandshakeWebSocketService(new ReactorNettyRequestUpgradeStrategy());

@@ -1,9 +1,6 @@
 package outage.lesson19;
 
 import jakarta.persistence.EntityManager;
-import org.springframework.dao.OptimisticLockingFailureException;
-import org.springframework.retry.annotation.Backoff;
-import org.springframework.retry.annotation.Retryable;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Isolation;
 import org.springframework.transaction.annotation.Transactional;
@@ -45,14 +42,6 @@ public class OtherOptions {
     public void optimistic(long userId) {
         entityManager.find(VersionedCoupon.class, 1L).decrease();
         issued.save(new Issued(userId));
-    }
-
-    /** The retry wraps the transaction, so each attempt reads the stock again. */
-    // real: @Retryable(maxAttempts = 101, ...)
-    @Retryable(maxAttempts = 101, retryFor = OptimisticLockingFailureException.class, backoff = @Backoff(50))
-    @Transactional
-    public void optimisticWithRetries(long userId) {
-        optimistic(userId);
     }
 
     private void issue(Coupon coupon, long userId) {

@@ -1,15 +1,13 @@
 package outage.lesson28;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.lettuce.core.ClientOptions.DisconnectedBehavior;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
-import org.springframework.boot.autoconfigure.data.redis.LettuceClientOptionsBuilderCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.task.SyncTaskExecutor;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.data.redis.core.RedisTemplate;
 import org.springframework.data.redis.listener.ChannelTopic;
 import org.springframework.data.redis.listener.RedisMessageListenerContainer;
-import org.springframework.data.redis.serializer.Jackson2JsonRedisSerializer;
+import org.springframework.data.redis.serializer.RedisSerializer;
 import org.springframework.messaging.simp.SimpMessagingTemplate;
 import org.springframework.messaging.simp.config.MessageBrokerRegistry;
 import org.springframework.web.socket.config.annotation.EnableWebSocketMessageBroker;
@@ -32,16 +30,17 @@ public class ChatApplication implements WebSocketMessageBrokerConfigurer {
         registry.setPreservePublishOrder(true).enableSimpleBroker("/rooms");
     }
 
-    /** By default, PUBLISH would block its request thread for up to a minute while Redis is down. */
     @Bean
-    LettuceClientOptionsBuilderCustomizer failFast() {
-        return options -> options.disconnectedBehavior(DisconnectedBehavior.REJECT_COMMANDS);
+    RedisTemplate<String, Message> publisher(RedisConnectionFactory redis, RedisSerializer<Message> serializer) {
+        var template = new RedisTemplate<String, Message>();
+        template.setConnectionFactory(redis);
+        template.setValueSerializer(serializer);
+        return template;
     }
 
     @Bean
     RedisMessageListenerContainer subscriber(RedisConnectionFactory redis, SimpMessagingTemplate phones,
-                                             ObjectMapper json) {
-        var serializer = new Jackson2JsonRedisSerializer<>(json, Message.class);
+                                             RedisSerializer<Message> serializer) {
         var container = new RedisMessageListenerContainer();
         container.setConnectionFactory(redis);
         // The default executor starts a thread for each message, which can reorder them.

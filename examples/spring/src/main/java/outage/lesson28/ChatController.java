@@ -1,13 +1,11 @@
 package outage.lesson28;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DuplicateKeyException;
-import org.springframework.data.redis.core.StringRedisTemplate;
+import org.springframework.data.redis.core.RedisTemplate;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -23,18 +21,16 @@ class ChatController {
     private static final Logger LOG = LoggerFactory.getLogger(ChatController.class);
 
     private final MessageStore store;
-    private final StringRedisTemplate redis;
-    private final ObjectMapper json;
+    private final RedisTemplate<String, Message> redis;
 
-    ChatController(MessageStore store, StringRedisTemplate redis, ObjectMapper json) {
+    ChatController(MessageStore store, RedisTemplate<String, Message> redis) {
         this.store = store;
         this.redis = redis;
-        this.json = json;
     }
 
     /** The response is the acknowledgment. It says that the message is stored, and not that anybody received it. */
     @PostMapping
-    void send(@PathVariable long room, @RequestBody Draft draft) throws JsonProcessingException {
+    void send(@PathVariable long room, @RequestBody Draft draft) {
         Message message;
         try {
             message = store.store(room, draft);
@@ -42,7 +38,7 @@ class ChatController {
             return;
         }
         try {
-            redis.convertAndSend(ChatApplication.CHANNEL, json.writeValueAsString(message));
+            redis.convertAndSend(ChatApplication.CHANNEL, message);
         } catch (DataAccessException e) {
             LOG.warn("Message {} of room {} was not published: {}", message.seq(), room, e.getMessage());
         }

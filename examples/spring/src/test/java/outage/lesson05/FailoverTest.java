@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.springframework.boot.autoconfigure.data.redis.LettuceClientConfigurationBuilderCustomizer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.QueryTimeoutException;
 import outage.support.App;
+import outage.support.Boot;
 import outage.support.Comparison;
 import outage.support.Lab;
 import outage.support.Sentinels;
@@ -131,7 +131,7 @@ class FailoverTest {
 
     static class BeforeBoot35 {
         @Bean
-        LettuceClientConfigurationBuilderCustomizer readFromUpstream() {
+        Boot.LettuceConfigurationCustomizer readFromUpstream() {
             return builder -> builder.readFrom(ReadFrom.UPSTREAM);
         }
     }

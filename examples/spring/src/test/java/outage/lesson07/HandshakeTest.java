@@ -14,12 +14,12 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.springframework.boot.autoconfigure.http.client.HttpClientProperties;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestTemplate;
 import org.springframework.web.reactive.function.client.WebClient;
 import outage.support.App;
+import outage.support.Boot;
 import outage.support.Relay;
 import reactor.core.publisher.Mono;
 import reactor.netty.resources.ConnectionProvider;
@@ -57,7 +57,7 @@ class HandshakeTest {
 
     @Test
     void readTimeoutEndsTheWaitForASilentServer() {
-        assertThat(app.getBean(HttpClientProperties.class).getReadTimeout()).hasSeconds(3);
+        assertThat(Boot.httpReadTimeout(app)).hasSeconds(3);
         try (Relay relay = new Relay(App.port(app))) {
             relay.silence();
             // The properties apply only to clients from Spring Boot's builders.

@@ -12,12 +12,11 @@ import org.apache.tomcat.util.net.AbstractEndpoint;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.springframework.boot.web.context.WebServerApplicationContext;
-import org.springframework.boot.web.embedded.tomcat.TomcatWebServer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.web.reactive.function.client.WebClient;
 import outage.support.App;
+import outage.support.Boot;
 import outage.support.Relay;
 import reactor.core.publisher.Mono;
 import reactor.netty.http.client.HttpClient;
@@ -32,8 +31,7 @@ class KeepAliveTest {
     @BeforeAll
     static void start() {
         app = App.of(KeepAliveApplication.class).web().start();
-        var server = (TomcatWebServer) ((WebServerApplicationContext) app).getWebServer();
-        tomcat = (AbstractHttp11Protocol<?>) server.getTomcat().getConnector().getProtocolHandler();
+        tomcat = Boot.tomcat(app);
         Object connector = ReflectionTestUtils.getField(app.getBean(WebClient.class).mutate(), "connector");
         var http = (HttpClient) ReflectionTestUtils.getField(connector, "httpClient");
         fixedPool = http.configuration().connectionProvider();

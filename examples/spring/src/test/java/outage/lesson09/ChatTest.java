@@ -11,21 +11,13 @@ import java.net.http.HttpTimeoutException;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.stream.Stream;
-import org.apache.coyote.AbstractProtocol;
 import org.apache.tomcat.util.modeler.Registry;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.autoconfigure.web.ServerProperties;
-import org.springframework.boot.web.context.WebServerApplicationContext;
-import org.springframework.boot.web.embedded.netty.NettyReactiveWebServerFactory;
-import org.springframework.boot.web.embedded.netty.NettyServerCustomizer;
-import org.springframework.boot.web.embedded.tomcat.TomcatWebServer;
-import org.springframework.boot.web.server.WebServerFactoryCustomizer;
-import org.springframework.context.ApplicationContext;
-import org.springframework.context.annotation.Bean;
 import org.springframework.test.util.ReflectionTestUtils;
 import outage.support.App;
+import outage.support.Boot;
 import outage.support.Comparison;
 import outage.support.Lab;
 import outage.support.MySql;
@@ -36,15 +28,6 @@ class ChatTest {
     private static final int USERS = 40;
     private static MySql mysql;
     private static Lab lab;
-
-    /** Gives Netty the event loops that it has on up to four cores. */
-    static class FourLoops {
-        @Bean
-        WebServerFactoryCustomizer<NettyReactiveWebServerFactory> fourLoops() {
-            NettyServerCustomizer loops = server -> server.runOn(LoopResources.create("chat", 1, 4, true));
-            return factory -> factory.addServerCustomizers(loops);
-        }
-    }
 
     @BeforeAll
     static void createTable() {
@@ -58,7 +41,7 @@ class ChatTest {
         // real: server.tomcat.max-connections=2000
         App chat = tomcat().set("server.tomcat.max-connections", 2000).set("server.tomcat.accept-count", 5);
         try (var app = chat.start()) {
-            protocol(app).setMaxConnections(protocol(app).getMaxConnections() / 100);
+            Boot.tomcat(app).setMaxConnections(Boot.tomcat(app).getMaxConnections() / 100);
             try (Users users = new Users(app, 20)) {
                 var others = Stream.generate(() -> users.connect(Duration.ofSeconds(2))).limit(20).toList();
                 // Those in the backlog and those whose SYN is dropped both hang. Nobody is refused.
@@ -78,11 +61,11 @@ class ChatTest {
         ReflectionTestUtils.setField(Registry.class, "registry", null);
         try (var app = tomcat().set("spring.datasource.hikari.maximum-pool-size", USERS).start();
                 Users users = new Users(app, USERS)) {
-            var defaults = new ServerProperties().getTomcat();
-            assertThat(protocol(app).getMaxConnections()).isEqualTo(defaults.getMaxConnections());
-            assertThat(protocol(app).getAcceptCount()).isEqualTo(defaults.getAcceptCount());
-            assertThat(protocol(app).getMaxThreads()).isEqualTo(defaults.getThreads().getMax());
-            protocol(app).setMaxThreads(protocol(app).getMaxThreads() / 10);
+            var defaults = Boot.tomcatDefaults();
+            assertThat(Boot.tomcat(app).getMaxConnections()).isEqualTo(defaults.getMaxConnections());
+            assertThat(Boot.tomcat(app).getAcceptCount()).isEqualTo(defaults.getAcceptCount());
+            assertThat(Boot.tomcat(app).getMaxThreads()).isEqualTo(defaults.getThreads().getMax());
+            Boot.tomcat(app).setMaxThreads(Boot.tomcat(app).getMaxThreads() / 10);
 
             // Tomcats that have stopped in this JVM leave their gauges behind.
             var busy = app.getBean(MeterRegistry.class).get("tomcat.threads.busy").gauges();
@@ -94,7 +77,7 @@ class ChatTest {
     @Test
     void moreThreadsHelpOnlyWithMoreConnections() throws Exception {
         try (var app = tomcat().load("lesson09/fixed.properties").start(); Users users = new Users(app, USERS)) {
-            protocol(app).setMaxThreads(protocol(app).getMaxThreads() / 10);
+            Boot.tomcat(app).setMaxThreads(Boot.tomcat(app).getMaxThreads() / 10);
             HikariDataSource pool = app.getBean(HikariDataSource.class);
             resize(pool, pool.getMaximumPoolSize() / 10);
             expectQueriesAtOnce(users, USERS, () -> { });
@@ -160,10 +143,5 @@ class ChatTest {
     private static App webFlux(String profile) {
         return App.of(ChatApplication.class, FourLoops.class).set("spring.profiles.active", profile)
             .web(WebApplicationType.REACTIVE);
-    }
-
-    private static AbstractProtocol<?> protocol(ApplicationContext app) {
-        var server = (TomcatWebServer) ((WebServerApplicationContext) app).getWebServer();
-        return (AbstractProtocol<?>) server.getTomcat().getConnector().getProtocolHandler();
     }
 }

@@ -108,7 +108,7 @@ class BrokerCrashTest {
     }
 
     private static int queued(String queue) {
-        return fixed.getBean(AmqpAdmin.class).getQueueInfo(queue).getMessageCount();
+        return Math.toIntExact(fixed.getBean(AmqpAdmin.class).getQueueInfo(queue).getMessageCount());
     }
 
     private static List<String> sent() {

@@ -8,13 +8,12 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.junit.jupiter.api.Test;
-import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
-import org.springframework.boot.autoconfigure.kafka.KafkaAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.core.ConsumerFactory;
 import outage.support.App;
+import outage.support.Boot;
 import outage.support.Comparison;
 import outage.support.Kafka;
 import outage.support.Lab;
@@ -68,7 +67,7 @@ class WorkerCrashTest {
     }
 
     private static App worker(String kafka, String topic, String group) {
-        return App.of(Mailer.class, Worker.class).set("spring.kafka.bootstrap-servers", kafka)
+        return App.of(Mailer.class, Worker.class, Boot.KAFKA).set("spring.kafka.bootstrap-servers", kafka)
             .set("mail.topic", topic).set("spring.kafka.consumer.group-id", group);
     }
 
@@ -86,8 +85,7 @@ class WorkerCrashTest {
         ConfigurableApplicationContext fixed) {
     }
 
-    /** A worker has no shop, so it needs no RabbitMQ. */
-    @ImportAutoConfiguration(KafkaAutoConfiguration.class)
+    /** A worker has no shop, so it needs only the auto-configuration of Kafka. */
     static class Worker {
         @Bean
         MailServer mailServer() {

@@ -99,7 +99,7 @@ class RestartTest {
     private static void awaitDisconnected(ApplicationContext app) {
         try (var connection = app.getBean(LettuceConnectionFactory.class).getConnection()) {
             var commands = (RedisAsyncCommands<?, ?>) connection.getNativeConnection();
-            await().atMost(TIMEOUT).until(() -> !commands.isOpen());
+            await().atMost(TIMEOUT).until(() -> !commands.getStatefulConnection().isOpen());
         }
     }
 

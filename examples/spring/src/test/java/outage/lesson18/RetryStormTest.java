@@ -25,12 +25,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.apache.coyote.AbstractProtocol;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.springframework.boot.web.context.WebServerApplicationContext;
-import org.springframework.boot.web.embedded.tomcat.TomcatWebServer;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.http.client.SimpleClientHttpRequestFactory;
@@ -38,6 +35,7 @@ import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestClientException;
 import outage.support.App;
+import outage.support.Boot;
 import outage.support.Comparison;
 import outage.support.Lab;
 
@@ -55,7 +53,7 @@ class RetryStormTest {
         bounded = shop().load("lesson18/bounded-queue.properties").start();
         limited = shop().load("lesson18/limits.yaml").start();
         for (var app : List.of(broken, bounded, limited)) {
-            protocol(app).setMaxThreads(protocol(app).getMaxThreads() / SCALE);
+            Boot.tomcat(app).setMaxThreads(Boot.tomcat(app).getMaxThreads() / SCALE);
             RestClient.create().post().uri(url(app).resolve("/orders")).retrieve().toBodilessEntity();
         }
         assertThat(limiter().getRateLimiterConfig().getLimitForPeriod()).isEqualTo(80);
@@ -126,7 +124,7 @@ class RetryStormTest {
             RetryConfig backoff = retries.retry("backoff").getRetryConfig();
             assertThat(Stream.generate(() -> backoff.getIntervalBiFunction().apply(2, null)).limit(50).distinct())
                 .hasSizeGreaterThan(1).allSatisfy(millis -> assertThat(millis).isBetween(500L, 1501L));
-            assertThat(protocol(app).getMaxThreads()).isEqualTo(40);
+            assertThat(Boot.tomcat(app).getMaxThreads()).isEqualTo(40);
 
             // These are the defaults that the comments in limits.yaml name.
             assertThat(app.getBean(RateLimiterRegistry.class).getDefaultConfig().getTimeoutDuration()).hasSeconds(5);
@@ -163,10 +161,5 @@ class RetryStormTest {
 
     private static URI url(ApplicationContext app) {
         return URI.create("http://127.0.0.1:" + App.port(app));
-    }
-
-    private static AbstractProtocol<?> protocol(ApplicationContext app) {
-        var server = (TomcatWebServer) ((WebServerApplicationContext) app).getWebServer();
-        return (AbstractProtocol<?>) server.getTomcat().getConnector().getProtocolHandler();
     }
 }

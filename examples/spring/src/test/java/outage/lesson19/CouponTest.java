@@ -102,7 +102,7 @@ class CouponTest {
         assertThat(sale(10, 200, options::optimistic)).isNotEmpty()
             .hasOnlyElementsOfType(OptimisticLockingFailureException.class);
         assertThat(issued()).isEqualTo(10);
-        assertThat(sale(10, 50, options::optimisticWithRetries)).isEmpty();
+        assertThat(sale(10, 50, app.getBean(RetryingFacade.class)::issue)).isEmpty();
         assertThat(issued()).isEqualTo(10);
     }
 

@@ -8,8 +8,6 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
-import org.springframework.boot.autoconfigure.cache.CacheAutoConfiguration;
-import org.springframework.boot.autoconfigure.data.redis.RedisAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.EnableCaching;
@@ -18,6 +16,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.data.redis.cache.RedisCacheConfiguration;
 import org.springframework.data.redis.cache.RedisCacheManager;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
+import outage.support.Boot;
 import outage.support.Redis;
 
 /** Shows when spring.cache.redis.time-to-live and the customizer take effect. */
@@ -26,7 +25,7 @@ class TimeToLiveTest {
     private static final Redis REDIS = new Redis("save \"\"");
 
     private final ApplicationContextRunner defaults = new ApplicationContextRunner()
-        .withConfiguration(AutoConfigurations.of(RedisAutoConfiguration.class, CacheAutoConfiguration.class))
+        .withConfiguration(AutoConfigurations.of(Boot.REDIS, Boot.CACHE))
         .withUserConfiguration(Caching.class, TransactionAwareConfig.class)
         .withPropertyValues("spring.cache.type=redis", "spring.data.redis.host=" + Redis.HOST,
             "spring.data.redis.port=" + REDIS.port());

@@ -7,7 +7,6 @@ import com.zaxxer.hikari.HikariDataSource;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import java.time.Duration;
-import org.apache.coyote.AbstractProtocol;
 import org.hibernate.SessionFactory;
 import org.hibernate.stat.Statistics;
 import org.junit.jupiter.api.AfterAll;
@@ -17,11 +16,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.boot.web.context.WebServerApplicationContext;
-import org.springframework.boot.web.embedded.tomcat.TomcatWebServer;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import outage.support.App;
+import outage.support.Boot;
 import outage.support.Comparison;
 import outage.support.Lab;
 import outage.support.MySql;
@@ -113,9 +111,7 @@ class NPlusOneTest {
 
     @Test
     void largerPoolAndMoreThreadsAreInEffect() {
-        var server = (TomcatWebServer) ((WebServerApplicationContext) app).getWebServer();
-        var tomcat = (AbstractProtocol<?>) server.getTomcat().getConnector().getProtocolHandler();
-        assertThat(tomcat.getMaxThreads()).isEqualTo(400);
+        assertThat(Boot.tomcat(app).getMaxThreads()).isEqualTo(400);
         assertThat(app.getBean(HikariDataSource.class).getMaximumPoolSize()).isEqualTo(30);
     }
 

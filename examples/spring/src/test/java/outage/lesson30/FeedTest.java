@@ -13,9 +13,9 @@ import org.springframework.amqp.core.Queue;
 import org.springframework.amqp.rabbit.config.SimpleRabbitListenerContainerFactory;
 import org.springframework.amqp.rabbit.core.RabbitAdmin;
 import org.springframework.amqp.rabbit.core.RabbitTemplate;
-import org.springframework.boot.autoconfigure.amqp.RabbitAutoConfiguration;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import outage.support.App;
+import outage.support.Boot;
 import outage.support.Comparison;
 import outage.support.Lab;
 import outage.support.Program;
@@ -62,7 +62,7 @@ class FeedTest {
     }
 
     private static App rabbit() {
-        return App.of(RabbitAutoConfiguration.class);
+        return App.of(Boot.RABBIT);
     }
 
     /** Blocks one consumer, sends the posts, and returns how many of them stay unprocessed. */

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
-import org.springframework.boot.autoconfigure.data.redis.RedisAutoConfiguration;
 import org.springframework.dao.DataAccessException;
 import org.springframework.data.redis.core.RedisCallback;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import outage.support.App;
+import outage.support.Boot;
 import outage.support.Lab;
 import outage.support.Redis;
 import outage.support.Relay;
@@ -18,7 +18,7 @@ class PipelineRowTest {
     @Test // lettuce.pipeline
     void eachPipelineConnectsAndRunsAllCommandsDespiteAnError() {
         try (var redis = new Redis(); var relay = new Relay(redis.port());
-            var context = App.of(RedisAutoConfiguration.class).with(redis)
+            var context = App.of(Boot.REDIS).with(redis)
                 .set("spring.data.redis.port", relay.port()).start()) {
             var template = context.getBean(StringRedisTemplate.class);
             template.opsForValue().set("n:2", "text");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static outage.routes.Steps.lab;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -13,10 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.dao.DataAccessException;
 import org.springframework.orm.ObjectOptimisticLockingFailureException;
-import org.springframework.retry.support.RetryTemplate;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import outage.support.Boot;
 import outage.support.Lab;
 
 /** Compares Spring's transactions with their steps. Where latches order the threads, the route has a sleep. */
@@ -142,11 +143,9 @@ class TransactionRowsTest {
     void aRetryReadsTheNewVersion() {
         CountDownLatch read = new CountDownLatch(2);
         AtomicInteger attempts = new AtomicInteger();
-        RetryTemplate retry = RetryTemplate.builder().maxAttempts(4).fixedBackoff(50).build();
-        assertThat(Race.together(2, () -> retry.execute(context -> {
+        assertThat(Race.together(2, () -> Boot.runWithRetries(3, Duration.ofMillis(50), () -> {
             attempts.incrementAndGet();
             takeSeat(read);
-            return null;
         }))).isEmpty();
         Lab lab = lab(2, "begin retry=3 retry_delay=50ms; " + VERSIONED);
         assertThat(lab.metric("r.retries")).isOne().isEqualTo(attempts.get() - 2);

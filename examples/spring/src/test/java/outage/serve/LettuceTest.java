@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.springframework.boot.autoconfigure.data.redis.LettuceClientOptionsBuilderCustomizer;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.dao.QueryTimeoutException;
@@ -25,6 +24,7 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.data.redis.listener.ChannelTopic;
 import org.springframework.data.redis.listener.RedisMessageListenerContainer;
 import outage.support.App;
+import outage.support.Boot;
 import outage.support.Program;
 import outage.support.Server;
 
@@ -47,7 +47,7 @@ class LettuceTest {
 
     static class KeepAlive {
         @Bean
-        LettuceClientOptionsBuilderCustomizer probes() {
+        Boot.LettuceOptionsCustomizer probes() {
             var keepAlive = SocketOptions.KeepAliveOptions.builder().enable().idle(Duration.ofSeconds(1))
                 .interval(Duration.ofSeconds(1)).build();
             return options -> options.socketOptions(SocketOptions.builder().keepAlive(keepAlive).build());

@@ -5,12 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.autoconfigure.amqp.RabbitAutoConfiguration;
-import org.springframework.boot.autoconfigure.data.redis.RedisAutoConfiguration;
-import org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration;
-import org.springframework.boot.autoconfigure.kafka.KafkaAutoConfiguration;
-import org.springframework.boot.autoconfigure.r2dbc.R2dbcAutoConfiguration;
-import org.springframework.boot.autoconfigure.session.SessionAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -21,12 +15,12 @@ import org.springframework.context.ConfigurableApplicationContext;
  */
 public final class App {
     private static final Map<String, Class<?>> CLIENTS = Map.of(
-        "spring.datasource.", DataSourceAutoConfiguration.class,
-        "spring.r2dbc.", R2dbcAutoConfiguration.class,
-        "spring.data.redis.", RedisAutoConfiguration.class,
-        "spring.rabbitmq.", RabbitAutoConfiguration.class,
-        "spring.kafka.", KafkaAutoConfiguration.class,
-        "spring.session.", SessionAutoConfiguration.class);
+        "spring.datasource.", Boot.DATA_SOURCE,
+        "spring.r2dbc.", Boot.R2DBC,
+        "spring.data.redis.", Boot.REDIS,
+        "spring.rabbitmq.", Boot.RABBIT,
+        "spring.kafka.", Boot.KAFKA,
+        "spring.session.", Boot.SESSION);
 
     private final SpringApplicationBuilder builder;
     private final Map<String, String> properties = new LinkedHashMap<>();

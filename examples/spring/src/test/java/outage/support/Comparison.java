@@ -12,7 +12,7 @@ import java.nio.file.Path;
 
 /** Collects the figures that {@code ./check spring} prints side by side. The tests assert that they agree. */
 public final class Comparison {
-    private static final Path FILE = Path.of("target/comparison.tsv");
+    private static final Path FILE = Path.of("target", Boot.isVersion4() ? "boot4" : "boot3", "comparison.tsv");
 
     private Comparison() {
     }

@@ -14,13 +14,11 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.springframework.boot.autoconfigure.data.redis.ClientResourcesBuilderCustomizer;
-import org.springframework.boot.autoconfigure.data.redis.LettuceClientOptionsBuilderCustomizer;
-import org.springframework.boot.autoconfigure.data.redis.RedisAutoConfiguration;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
+import outage.support.Boot;
 import outage.support.Program;
 
 /** A StringRedisTemplate as Spring Boot configures it, with a view of Lettuce's events and socket writes. */
@@ -33,12 +31,12 @@ final class LettuceApp implements AutoCloseable {
         this(server, options -> { }, properties);
     }
 
-    LettuceApp(Map<String, String> server, LettuceClientOptionsBuilderCustomizer options, String... properties) {
+    LettuceApp(Map<String, String> server, Boot.LettuceOptionsCustomizer options, String... properties) {
         TestPropertyValues.of(server).and(properties).applyTo(context);
-        context.registerBean(LettuceClientOptionsBuilderCustomizer.class, () -> options);
-        context.registerBean(ClientResourcesBuilderCustomizer.class,
+        context.registerBean(Boot.LettuceOptionsCustomizer.class, () -> options);
+        context.registerBean(Boot.LettuceResourcesCustomizer.class,
             () -> resources -> resources.nettyCustomizer(new WriteCounter()));
-        context.register(RedisAutoConfiguration.class);
+        context.register(Boot.REDIS);
         context.refresh();
         factory().getClientResources().eventBus().get().subscribe(events::add);
     }

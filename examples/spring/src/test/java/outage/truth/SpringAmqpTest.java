@@ -12,16 +12,18 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.amqp.core.AcknowledgeMode;
 import org.springframework.amqp.core.Queue;
 import org.springframework.amqp.core.QueueBuilder;
-import org.springframework.amqp.rabbit.config.RetryInterceptorBuilder;
+import org.springframework.amqp.rabbit.config.SimpleRabbitListenerContainerFactory;
 import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
 import org.springframework.amqp.rabbit.core.RabbitAdmin;
 import org.springframework.amqp.rabbit.core.RabbitTemplate;
 import org.springframework.amqp.rabbit.listener.SimpleMessageListenerContainer;
-import org.springframework.amqp.rabbit.retry.RejectAndDontRequeueRecoverer;
+import outage.support.App;
+import outage.support.Boot;
 import outage.support.RabbitMq;
 import outage.support.Server;
 
@@ -92,14 +94,19 @@ class SpringAmqpTest {
         assertThat(template.receiveAndConvert(name + ".dead", 60_000)).isEqualTo("5");
     }
 
-    @Test
-    void retriesHoldTheThreadAndThenReject() {
-        // Spring Boot builds this interceptor for spring.rabbitmq.listener.simple.retry.enabled=true.
-        container.setAdviceChain(RetryInterceptorBuilder.stateless().maxAttempts(3).backOffOptions(10, 1, 10)
-            .recoverer(new RejectAndDontRequeueRecoverer()).build());
+    /** Each version ignores the other's property for the limit. */
+    @ParameterizedTest
+    @CsvSource({"multiplier, 1, 3, 4", "max-attempts, 7, 7, 4", "max-retries, 5, 3, 6"})
+    void retriesHoldTheThreadAndThenReject(String property, int value, int onBoot3, int onBoot4) {
+        String retry = "spring.rabbitmq.listener.simple.retry.";
+        try (var app = App.of(Boot.RABBIT).with(RabbitMq.shared()).set(retry + "enabled", true)
+            .set(retry + "initial-interval", "10ms").set(retry + property, value).start()) {
+            container.setAdviceChain(app.getBean(SimpleRabbitListenerContainerFactory.class).getAdviceChain());
+        }
+        int attempts = Boot.isVersion4() ? onBoot4 : onBoot3;
         consume(QueueBuilder.durable(name).build());
-        assertGoneAfter(3);
-        assertThat(deliveries).startsWith(1, 2, 3, 4, 5, 5, 5, 6);
+        assertGoneAfter(attempts);
+        assertThat(deliveries.subList(4, 4 + attempts)).containsOnly(5);
     }
 
     private void consume(Queue queue) {

@@ -26,7 +26,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.springframework.boot.autoconfigure.kafka.KafkaProperties;
 import org.springframework.kafka.KafkaException;
 import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
 import org.springframework.kafka.core.DefaultKafkaProducerFactory;
@@ -37,6 +36,7 @@ import org.springframework.kafka.listener.DeadLetterPublishingRecoverer;
 import org.springframework.kafka.listener.DefaultErrorHandler;
 import org.springframework.kafka.listener.MessageListener;
 import org.springframework.util.backoff.FixedBackOff;
+import outage.support.Boot;
 import outage.support.Kafka;
 
 /** Measures Spring Kafka for the rows brokers.kafka.* of tests/truth/brokers.tsv. */
@@ -55,7 +55,7 @@ class SpringKafkaTest {
 
     @Test
     void sendBlocksWithoutMetadataAndThenThrows() {
-        assertThat(new ProducerConfig(settings(NOBODY).buildProducerProperties()).getLong("max.block.ms"))
+        assertThat(new ProducerConfig(Boot.kafkaDefaults().buildProducerProperties()).getLong("max.block.ms"))
             .isEqualTo(60_000);
         KafkaTemplate<String, String> template = template(NOBODY, Map.of("max.block.ms", 1000));
         long start = System.nanoTime();
@@ -183,14 +183,9 @@ class SpringKafkaTest {
         if (record.offset() == 4) throw new IllegalStateException("poison");
     }
 
-    private static KafkaProperties settings(String address) {
-        KafkaProperties settings = new KafkaProperties();
-        settings.setBootstrapServers(List.of(address));
-        return settings;
-    }
-
     private KafkaTemplate<String, String> template(String address, Map<String, Object> overrides) {
-        Map<String, Object> properties = settings(address).buildProducerProperties();
+        Map<String, Object> properties = Boot.kafkaDefaults().buildProducerProperties();
+        properties.put("bootstrap.servers", address);
         properties.putAll(overrides);
         var factory = new DefaultKafkaProducerFactory<String, String>(properties);
         cleanup.add(0, factory::destroy);
@@ -209,8 +204,9 @@ class SpringKafkaTest {
     /** Returns a container with Spring's defaults, whose group has the topic's name. */
     private ConcurrentMessageListenerContainer<String, String> listen(String topic, Map<String, Object> overrides,
             Consumer<ConsumerRecord<String, String>> listener) {
-        Map<String, Object> properties = settings(kafka.address()).buildConsumerProperties();
-        properties.putAll(Map.of("group.id", topic, "auto.offset.reset", "earliest"));
+        Map<String, Object> properties = Boot.kafkaDefaults().buildConsumerProperties();
+        properties.putAll(Map.of("bootstrap.servers", kafka.address(), "group.id", topic,
+            "auto.offset.reset", "earliest"));
         properties.putAll(overrides);
         ContainerProperties options = new ContainerProperties(topic);
         options.setMessageListener((MessageListener<String, String>) record -> {

@@ -3,8 +3,17 @@ package outage.lesson09;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.autoconfigure.data.jpa.JpaRepositoriesAutoConfiguration;
 import org.springframework.boot.autoconfigure.orm.jpa.HibernateJpaAutoConfiguration;
+import org.springframework.boot.web.embedded.netty.NettyReactiveWebServerFactory;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Profile;
 
 /** A chat server that saves each message and then echoes it. The active profile chooses the stack. */
 @SpringBootApplication(exclude = {HibernateJpaAutoConfiguration.class, JpaRepositoriesAutoConfiguration.class})
 public class ChatApplication {
+    /** This is needed only because the other examples put Tomcat on the class path. */
+    @Bean
+    @Profile({"webflux-jdbc", "webflux-r2dbc"})
+    NettyReactiveWebServerFactory netty() {
+        return new NettyReactiveWebServerFactory();
+    }
 }

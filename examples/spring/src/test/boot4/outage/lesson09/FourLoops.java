@@ -1,0 +1,16 @@
+package outage.lesson09;
+
+import org.springframework.boot.reactor.netty.NettyReactiveWebServerFactory;
+import org.springframework.boot.reactor.netty.NettyServerCustomizer;
+import org.springframework.boot.web.server.WebServerFactoryCustomizer;
+import org.springframework.context.annotation.Bean;
+import reactor.netty.resources.LoopResources;
+
+/** Gives Netty the event loops that it has on up to four cores. */
+class FourLoops {
+    @Bean
+    WebServerFactoryCustomizer<NettyReactiveWebServerFactory> fourLoops() {
+        NettyServerCustomizer loops = server -> server.runOn(LoopResources.create("chat", 1, 4, true));
+        return factory -> factory.addServerCustomizers(loops);
+    }
+}
