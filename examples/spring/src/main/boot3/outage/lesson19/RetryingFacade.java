@@ -14,7 +14,6 @@ public class RetryingFacade {
         this.options = options;
     }
 
-    // real: @Retryable(maxAttempts = 101, ...)
     @Retryable(maxAttempts = 101, retryFor = OptimisticLockingFailureException.class, backoff = @Backoff(50))
     public void issue(long userId) {
         options.optimistic(userId);

@@ -13,6 +13,7 @@ public class RetryingFacade {
         this.options = options;
     }
 
+    // real: @Retryable(maxRetries = 100, ...)
     @Retryable(maxRetries = 100, includes = OptimisticLockingFailureException.class, delay = 50)
     public void issue(long userId) {
         options.optimistic(userId);

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestTemplate;
 import org.springframework.web.reactive.function.client.WebClient;
@@ -22,6 +23,7 @@ import outage.support.App;
 import outage.support.Boot;
 import outage.support.Relay;
 import reactor.core.publisher.Mono;
+import reactor.netty.http.client.HttpClient;
 import reactor.netty.resources.ConnectionProvider;
 
 class HandshakeTest {
@@ -72,6 +74,18 @@ class HandshakeTest {
     }
 
     @Test
+    void eachVersionIgnoresTheOtherVersionsKey() {
+        assertThat(configuresReadTimeout("spring.http.client.read-timeout")).isEqualTo(!Boot.isVersion4());
+        assertThat(configuresReadTimeout("spring.http.clients.read-timeout")).isEqualTo(Boot.isVersion4());
+    }
+
+    @Test
+    void webClientHasTheTimeoutOnlyOnBoot4() {
+        Object connector = ReflectionTestUtils.getField(app.getBean(WebClient.Builder.class), "connector");
+        assertThat(findReadTimeout(connector)).isEqualTo(Boot.isVersion4() ? Duration.ofSeconds(3) : null);
+    }
+
+    @Test
     void connectTimeoutEndsTheWaitForALostSyn() throws IOException {
         // Linux drops every further SYN once two connections wait in a backlog of one.
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
@@ -80,6 +94,18 @@ class HandshakeTest {
             assertThat(first.isConnected() && second.isConnected()).isTrue();
             assertThat(failure(server.getLocalPort())).hasStackTraceContaining("timed out after 2000 ms");
         }
+    }
+
+    private static boolean configuresReadTimeout(String key) {
+        try (var client = App.of(HandshakeApplication.class).set(key, "7s").start()) {
+            Object factory = ReflectionTestUtils.getField(client.getBean(RestClient.Builder.class), "requestFactory");
+            return Duration.ofSeconds(7).equals(findReadTimeout(factory));
+        }
+    }
+
+    /** Reads the timeout from the Reactor Netty client of a request factory or a connector. */
+    private static Duration findReadTimeout(Object owner) {
+        return ((HttpClient) ReflectionTestUtils.getField(owner, "httpClient")).configuration().responseTimeout();
     }
 
     private static Throwable failure(int port) {

@@ -14,7 +14,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -35,14 +34,12 @@ class StampedeTest {
     private static final ConfigurableApplicationContext APP = CatalogApp.of(MYSQL, REDIS)
         // real: maximum-pool-size: 10
         .set("spring.datasource.hikari.maximum-pool-size", 10).start();
+    private static final AtomicInteger LAST_ID = new AtomicInteger();
 
+    // Each test has its own key, because Boot 4 may still be caching the previous test's product.
+    private final long id = LAST_ID.incrementAndGet();
     private final AtomicInteger failed = new AtomicInteger();
     private List<Thread> threads;
-
-    @BeforeEach
-    void expireTheKey() {
-        REDIS.cli("FLUSHALL");
-    }
 
     @AfterAll
     static void stop() {
@@ -52,7 +49,7 @@ class StampedeTest {
 
     @Test
     void everyMissRunsTheQuery() {
-        long queries = rush(APP, () -> APP.getBean(Catalog.class).name(1), () -> waitingForMySql(APP) == REQUESTS);
+        long queries = rush(APP, () -> APP.getBean(Catalog.class).name(id), () -> waitingForMySql(APP) == REQUESTS);
         double lab = LAB.metric("plain", "db.statements");
         Comparison.record(15, "@Cacheable, 20 concurrent misses: queries", queries, lab);
         assertThat(queries).isEqualTo(REQUESTS).isEqualTo((long) lab);
@@ -60,7 +57,7 @@ class StampedeTest {
 
     @Test
     void singleFlightRunsItOnce() {
-        long queries = rush(APP, () -> APP.getBean(SingleFlightCatalog.class).name(1),
+        long queries = rush(APP, () -> APP.getBean(SingleFlightCatalog.class).name(id),
             () -> waitingForMySql(APP) + waitingForLock() == REQUESTS);
         double lab = LAB.metric("single-flight", "db.statements");
         Comparison.record(15, "Single flight, 20 concurrent misses: queries", queries, lab);
@@ -71,7 +68,7 @@ class StampedeTest {
     @Test
     void syncTakesNoLockWithTheDefaultCacheWriter() {
         Catalog catalog = APP.getBean(Catalog.class);
-        long queries = rush(APP, () -> catalog.nameWithSync(1), () -> waitingForMySql(APP) == REQUESTS);
+        long queries = rush(APP, () -> catalog.nameWithSync(id), () -> waitingForMySql(APP) == REQUESTS);
         assertThat(queries).isEqualTo(REQUESTS);
     }
 
@@ -80,14 +77,14 @@ class StampedeTest {
         var writer = RedisCacheWriter.lockingRedisCacheWriter(APP.getBean(RedisConnectionFactory.class));
         // @Cacheable(sync = true) calls this method of the cache. The name of the lock does not include the key.
         var cache = RedisCacheManager.builder(writer).build().getCache("products");
-        assertThat(cache.get(1, () -> REDIS.cli("KEYS", "*"))).isEqualTo("products~lock");
+        assertThat(cache.get(id, () -> REDIS.cli("KEYS", "*lock*"))).isEqualTo("products~lock");
     }
 
     @Test
     void aSmallerPoolOnlyMakesTheQueriesWait() {
         // real: maximum-pool-size: 2
         try (var app = CatalogApp.of(MYSQL, REDIS).set("spring.datasource.hikari.maximum-pool-size", 2).start()) {
-            assertThat(rush(app, () -> app.getBean(Catalog.class).name(1),
+            assertThat(rush(app, () -> app.getBean(Catalog.class).name(id),
                 () -> pool(app).getThreadsAwaitingConnection() == REQUESTS - 2)).isEqualTo(REQUESTS);
         }
     }
@@ -98,7 +95,7 @@ class StampedeTest {
         try (var app = CatalogApp.of(MYSQL, REDIS).set("spring.datasource.hikari.connection-timeout", 250).start()) {
             assertThat(app.getBean(HikariDataSource.class).getConnectionTimeout()).isEqualTo(250);
             await().atMost(TIMEOUT).until(() -> pool(app).getIdleConnections() == 10);
-            rush(app, () -> app.getBean(Catalog.class).name(1),
+            rush(app, () -> app.getBean(Catalog.class).name(id),
                 () -> pool(app).getActiveConnections() + failed.get() == REQUESTS);
             double lab = LAB.metric("short-timeout", "users.failed");
             Comparison.record(15, "Pool of 10 with a 250 ms timeout, 20 misses: failed requests", failed.get(), lab);

@@ -22,7 +22,8 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import outage.support.App;
 
-/** The shop has 20 threads and a queue of 10. On Java 17, Spring Boot ignores the switch for virtual threads. */
+/** The shop has 20 threads and a queue of 10. */
+@EnabledForJreRange(min = JRE.JAVA_21, disabledReason = "virtual threads need Java 21")
 class VirtualThreadsTest {
     private static final int ORDERS = 60;
 
@@ -44,7 +45,6 @@ class VirtualThreadsTest {
     }
 
     @Test
-    @EnabledForJreRange(min = JRE.JAVA_21)
     void tomcatStartsEveryRequestDespiteItsLimits() {
         try (var app = configureShop(App.of(RetryStormApplication.class, Gate.class)).start()) {
             Gate gate = app.getBean(Gate.class);

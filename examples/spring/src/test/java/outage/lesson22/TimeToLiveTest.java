@@ -80,7 +80,9 @@ class TimeToLiveTest {
 
     /** Returns the time to live that Redis reports, in milliseconds. */
     private static long cacheAndGetTtl(ApplicationContext app) {
-        app.getBean(CacheManager.class).getCache("prices").put(1, 10_000);
+        REDIS.cli("FLUSHALL");
+        // Unlike put, putIfAbsent waits for Redis on Boot 4 too.
+        app.getBean(CacheManager.class).getCache("prices").putIfAbsent(1, 10_000);
         return Long.parseLong(REDIS.cli("PTTL", "prices::1"));
     }
 

@@ -79,9 +79,7 @@ class LessonPropertiesTest {
                 if (!isSupported(name) && (version.equals(VERSION) || !hasReplacement(text, name))) ignored.add(name);
             }
             Matcher shortName = SHORT_NAME.matcher(line);
-            if (shortName.find() && streamSupportedNames().noneMatch(n -> ("." + n).endsWith("." + shortName.group(1)))) {
-                ignored.add(shortName.group(1));
-            }
+            if (shortName.find() && !endsSupportedName(shortName.group(1))) ignored.add(shortName.group(1));
         }
         return ignored;
     }
@@ -90,6 +88,10 @@ class LessonPropertiesTest {
         return streamSupportedNames().anyMatch(known -> known.equals(name)
             || name.endsWith("*") && known.startsWith(name.substring(0, name.length() - 1))
             || name.startsWith(known + ".") && METADATA.get(known).path("type").asText().startsWith("java.util.Map"));
+    }
+
+    private static boolean endsSupportedName(String end) {
+        return streamSupportedNames().anyMatch(known -> known.equals(end) || known.endsWith("." + end));
     }
 
     /** A deprecated property does not count, because Boot 4 lists some that it no longer reads as merely deprecated. */
