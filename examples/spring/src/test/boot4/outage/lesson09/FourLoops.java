@@ -9,7 +9,7 @@ import reactor.netty.resources.LoopResources;
 /** Gives Netty the event loops that it has on up to four cores. */
 class FourLoops {
     @Bean
-    WebServerFactoryCustomizer<NettyReactiveWebServerFactory> fourLoops() {
+    WebServerFactoryCustomizer<NettyReactiveWebServerFactory> runOnFourLoops() {
         NettyServerCustomizer loops = server -> server.runOn(LoopResources.create("chat", 1, 4, true));
         return factory -> factory.addServerCustomizers(loops);
     }
