@@ -37,21 +37,22 @@ provide() {
     mv "$OUTAGE_SERVERS/bin/$1.new" "$OUTAGE_SERVERS/bin/$1"
 }
 
-# Debian has no MySQL, so MySQL 8 comes from conda-forge if one of its clients is installed.
-fetch_mysql() {
-    local conda
-    [ ! -e "$OUTAGE_SERVERS/mysql/complete" ] || return 0
+# fetch_conda_packages NAME PACKAGE...: installs from conda-forge into $OUTAGE_SERVERS/NAME, or fails if no client is installed.
+fetch_conda_packages() {
+    local prefix="$OUTAGE_SERVERS/$1" conda
+    shift
+    [ ! -e "$prefix/complete" ] || return 0
     conda=$(command -v micromamba || command -v mamba || command -v conda) || return 1
-    echo "Installing MySQL 8.4 from conda-forge into $OUTAGE_SERVERS/mysql" >&2
-    rm -rf "$OUTAGE_SERVERS/mysql"
-    "$conda" create -y -p "$OUTAGE_SERVERS/mysql" --override-channels -c conda-forge mysql-server=8.4 mysql-client=8.4 \
-        >"$OUTAGE_SERVERS/mysql.log" 2>&1 && touch "$OUTAGE_SERVERS/mysql/complete"
+    echo "Installing from conda-forge into $prefix: $*" >&2
+    rm -rf "$prefix"
+    "$conda" create -y -p "$prefix" --override-channels -c conda-forge "$@" >"$prefix.log" 2>&1 && touch "$prefix/complete"
 }
 
 # `mysql-initialize FOLDER` creates a data folder in which root has no password.
 install_mysql() {
     mkdir -p "$OUTAGE_SERVERS"
-    if fetch_mysql; then
+    # Debian has no MySQL.
+    if fetch_conda_packages mysql mysql-server=8.4 mysql-client=8.4; then
         provide mysqld 'exec "$servers/mysql/bin/mysqld" "$@"'
         provide mysql 'exec "$servers/mysql/bin/mysql" "$@"'
         provide mysql-initialize 'exec "$servers/mysql/bin/mysqld" --no-defaults --initialize-insecure --user="$(id -un)" --datadir="$1"'
@@ -94,9 +95,30 @@ install_spring_programs() {
     install_rabbitmq
 }
 
-# maven ARGUMENT...: runs Maven quietly on examples/spring.
+# maven ARGUMENT...: runs Maven quietly on examples/spring, with the Spring Boot that $OUTAGE_BOOT names.
 maven() {
     # Debian's Maven would print color resets even into a file.
     MAVEN_OPTS="-Djansi.noreset=true -XX:+UseSerialGC -XX:TieredStopAtLevel=1 ${MAVEN_OPTS-}" \
-        mvn --batch-mode --no-transfer-progress -f "$here/examples/spring/pom.xml" "$@"
+        mvn --batch-mode --no-transfer-progress -f "$here/examples/spring/pom.xml" -P"boot$OUTAGE_BOOT" "$@"
+}
+
+# find_java_21: prints the launcher of Java 21 or later. Debian 12 has none, so it comes from conda-forge unless one is installed.
+find_java_21() {
+    local home version
+    for home in ${JAVA_HOME:+"$JAVA_HOME"} /usr/lib/jvm/*; do
+        version=$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$home/release" 2>/dev/null) || continue
+        if [ "${version:-0}" -ge 21 ] && [ -x "$home/bin/java" ]; then
+            echo "$home/bin/java"
+            return
+        fi
+    done
+    fetch_conda_packages openjdk 'openjdk>=21,<26' && echo "$OUTAGE_SERVERS/openjdk/bin/java"
+}
+
+# run_virtual_thread_tests [LESSON]: runs the tests that Java 17 skips. Without a newer Java, their reports still say "skipped".
+run_virtual_thread_tests() {
+    local tests="outage/lesson${1:-*}/VirtualThreadsTest" java
+    (cd "$here/examples/spring/target/boot$OUTAGE_BOOT/test-classes" && compgen -G "$tests.class" >/dev/null) || return 0
+    java=$(find_java_21) || return 0
+    maven surefire:test -Dtest="$tests" -Djvm="$java"
 }

@@ -150,6 +150,26 @@ class SourcesTest(unittest.TestCase):
         (self.root / JAVA).with_name("Retry.java").write_text("// real: @Lock(WRITE) + retry()\nretry();\n")
         self.assertEqual(self.errors(), [])
 
+    def add_regions(self, **texts: str) -> None:
+        for folder, text in texts.items():
+            path = self.root / f"examples/spring/src/main/{folder}/Config.java"
+            path.parent.mkdir(exist_ok=True)
+            path.write_text(f"// snippet: 07.1\n{text}\n// end snippet\n")
+        compare.update(self.root)
+
+    def test_a_region_that_both_versions_have_is_shown_once(self) -> None:
+        self.add_regions(boot3="configure();", boot4="configure();")
+        self.assertEqual(self.errors(), [])
+        self.assertEqual(self.read(EN), FILES[EN].replace("// This calls", "configure();\n\n// This calls"))
+
+    def test_a_region_for_one_version_must_name_it(self) -> None:
+        self.add_regions(boot3="attempts(3);", boot4="retries(2);  // Boot 3")
+        self.assertEqual(self.errors()[:2], ["Config.java:1", "Config.java:1"])
+
+    def test_the_regions_of_each_version_follow_the_common_ones(self) -> None:
+        self.add_regions(boot4="retries(2);  // Boot 4", boot3="attempts(3);  // Boot 3.5")
+        self.assertEqual(self.read(EN), FILES[EN].replace("done();", "done();\n\nattempts(3);  // Boot 3.5\n\nretries(2);  // Boot 4"))
+
     def test_comment_signs_in_code_are_code(self) -> None:
         for language, line in [("properties", "a=b # c"), ("sh", "echo ${#a} '# b'"), ("sql", "SELECT 1--1, '-- a'"), ("java", r'f("\" // a");')]:
             self.assertEqual(split_line(line, language), (line, ""))

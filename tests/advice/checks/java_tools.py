@@ -62,7 +62,8 @@ def kafka_shows_the_lag_and_waits_for_the_session(workspace: Workspace, block: s
     default, poll, session = "session.timeout.ms=45000", "max.poll.interval.ms=10000", "session.timeout.ms=10000"
     kafka, address = start_kafka(workspace)
     topic = ["--bootstrap-server", address, "--topic", "orders"]
-    workspace.run(*java(workspace, "kafka.tools.ConsoleProducer"), *topic, answer="order\n" * 10)
+    producer = "org.apache.kafka.tools.ConsoleProducer" if BOOT == "4" else "kafka.tools.ConsoleProducer"
+    workspace.run(*java(workspace, producer), *topic, answer="order\n" * 10)
 
     def consume(group: str, *options: str) -> Process:
         return workspace.start(*java(workspace, "org.apache.kafka.tools.consumer.ConsoleConsumer"), *topic, "--from-beginning", "--group", group, *options)
