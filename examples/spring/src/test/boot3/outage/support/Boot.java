@@ -39,6 +39,10 @@ public final class Boot {
     public interface LettuceResourcesCustomizer extends ClientResourcesBuilderCustomizer {
     }
 
+    /** Makes the cache wait for Redis to confirm each write, which it does by default on this version. */
+    public static class ImmediateCacheWrites {
+    }
+
     private Boot() {
     }
 

@@ -3,6 +3,7 @@ package outage.support;
 import java.time.Duration;
 import org.apache.coyote.http11.AbstractHttp11Protocol;
 import org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration;
+import org.springframework.boot.cache.autoconfigure.RedisCacheManagerBuilderCustomizer;
 import org.springframework.boot.data.redis.autoconfigure.ClientResourcesBuilderCustomizer;
 import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
 import org.springframework.boot.data.redis.autoconfigure.LettuceClientConfigurationBuilderCustomizer;
@@ -18,8 +19,11 @@ import org.springframework.boot.tomcat.TomcatWebServer;
 import org.springframework.boot.tomcat.autoconfigure.TomcatServerProperties;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.core.retry.RetryPolicy;
 import org.springframework.core.retry.RetryTemplate;
+import org.springframework.data.redis.cache.RedisCacheWriter;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
 
 /** Gives the shared tests one name for each API that differs between the versions. This is Spring Boot 4. */
 public final class Boot {
@@ -38,6 +42,14 @@ public final class Boot {
     }
 
     public interface LettuceResourcesCustomizer extends ClientResourcesBuilderCustomizer {
+    }
+
+    /** Makes the cache wait for Redis to confirm each write. */
+    public static class ImmediateCacheWrites {
+        @Bean
+        RedisCacheManagerBuilderCustomizer immediateWrites(RedisConnectionFactory redis) {
+            return builder -> builder.cacheWriter(RedisCacheWriter.create(redis, writer -> writer.immediateWrites()));
+        }
     }
 
     private Boot() {

@@ -7,12 +7,16 @@ import static outage.support.Program.TIMEOUT;
 
 import io.lettuce.core.cluster.ClusterClientOptions;
 import io.lettuce.core.cluster.ClusterTopologyRefreshOptions;
+import io.lettuce.core.cluster.ClusterTopologyRefreshOptions.RefreshTrigger;
+import java.util.EnumSet;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
 import org.springframework.dao.DataAccessException;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import outage.support.App;
+import outage.support.Boot;
 import outage.support.Program;
 import outage.support.Redis;
 
@@ -21,14 +25,16 @@ class SlotMapTest {
     void onlyAClientThatRefreshesItsSlotMapFindsThePromotedReplica() {
         try (Redis master = node(); Redis replica = node()) {
             createCluster(master, replica);
-            try (var broken = app(master, replica).start();
+            try (var defaults = app(master, replica).start();
                  var fixed = app(master, replica).load("lesson06/application.properties").start()) {
-                assertThat(refresh(broken).getAdaptiveRefreshTriggers()).isEmpty();
-                assertThat(refresh(broken).isPeriodicRefreshEnabled()).isFalse();
+                // Adaptive refresh is the default since Boot 4.1.
+                assertThat(refresh(defaults).getAdaptiveRefreshTriggers())
+                    .isEqualTo(Boot.isVersion4() ? EnumSet.allOf(RefreshTrigger.class) : Set.of());
+                assertThat(refresh(defaults).isPeriodicRefreshEnabled()).isFalse();
                 assertThat(refresh(fixed).getAdaptiveRefreshTriggers()).isNotEmpty();
                 assertThat(refresh(fixed).isPeriodicRefreshEnabled()).isTrue();
                 assertThat(refresh(fixed).getRefreshPeriod()).hasSeconds(30);
-                awaitSuccess(broken);
+                awaitSuccess(defaults);
                 awaitSuccess(fixed);
 
                 // This cluster has no other master that could vote, so the test promotes the replica.
@@ -36,7 +42,8 @@ class SlotMapTest {
                 master.kill();
 
                 awaitSuccess(fixed);
-                assertThatThrownBy(() -> write(broken)).isInstanceOf(DataAccessException.class);
+                if (Boot.isVersion4()) awaitSuccess(defaults);
+                else assertThatThrownBy(() -> write(defaults)).isInstanceOf(DataAccessException.class);
             }
         }
     }

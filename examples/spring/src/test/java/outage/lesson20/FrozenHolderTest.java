@@ -112,7 +112,7 @@ class FrozenHolderTest {
     @Test
     void aRowLockMakesTheOtherServerWait() {
         String waiters = "select count(*) from information_schema.processlist"
-            + " where db = database() and info like 'select%from coupon%for update' and id <> connection_id()";
+            + " where db = database() and info like 'select%from coupon%for update%' and id <> connection_id()";
         freeze(service::issueWithRowLock, service::issueWithRowLock,
             () -> mysql.jdbc().queryForObject(waiters, Integer.class) == 1 && issued() == 0).join();
         compare("row lock", 100,

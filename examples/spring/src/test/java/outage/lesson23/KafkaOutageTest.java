@@ -26,6 +26,7 @@ import org.springframework.kafka.core.DefaultKafkaProducerFactory;
 import org.springframework.kafka.core.KafkaTemplate;
 import outage.lesson23.Alternatives.Option;
 import outage.support.App;
+import outage.support.Boot;
 import outage.support.Comparison;
 import outage.support.Kafka;
 import outage.support.Lab;
@@ -34,6 +35,8 @@ import outage.support.MySql;
 /** Kafka goes down once. Meanwhile one instance of the shop crashes and restarts, and another keeps running. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class KafkaOutageTest {
+    private static final String PRODUCER = "spring.kafka.producer.properties.";
+
     private final Lab lab = Lab.world("lesson23/outage.lab");
     private final Kafka kafka = Kafka.shared();
     private final MySql mysql = new MySql();
@@ -45,14 +48,16 @@ class KafkaOutageTest {
     private List<Long> brokenOrders;
     private List<Long> fixedOrders;
     private Attempt waitInCaller;
+    private Throwable defaultProducerError;
 
     @BeforeAll
     void runTheOutage() throws Exception {
         // The survivor has its own database, so that only one relay reads the outbox. Its IDs must not overlap.
         MySql other = new MySql();
-        try (var crashing = start(mysql, false); var survivor = start(other, false)) {
+        try (var crashing = start(mysql, false); var survivor = start(other, false);
+             var defaults = App.of(Boot.KAFKA).with(kafka).set(PRODUCER + "max.block.ms", 9000).start()) {
             other.jdbc().execute("alter table orders auto_increment = 1000");
-            Stream.of(crashing, survivor).forEach(KafkaOutageTest::fetchMetadata);
+            Stream.of(crashing, survivor, defaults).forEach(KafkaOutageTest::fetchMetadata);
             kafka.kill();
 
             brokenOrders = place(20, crashing.getBean(BrokenShop.class)::place);
@@ -64,6 +69,8 @@ class KafkaOutageTest {
             Order order = new Order();
             Throwable error = catchThrowable(() -> crashing.getBean(Alternatives.class).placeThenWait(order));
             waitInCaller = new Attempt(order.getId(), error);
+            defaultProducerError = catchThrowable(() -> defaults.getBean(KafkaTemplate.class).send("orders", "lost"));
+            crash(defaults);
             crash(crashing);
 
             // The new producer has no metadata, so its send() blocks until Kafka is back.
@@ -101,6 +108,16 @@ class KafkaOutageTest {
     @Test
     void withoutACrashTheBufferedEventsArrive() {
         assertThat(events(Option.SEND.name())).containsExactly(survived.get(Option.SEND).id);
+    }
+
+    /** Kafka 4's client discards its metadata when no broker is reachable (metadata.recovery.strategy=rebootstrap). */
+    @Test
+    void byDefaultARunningProducerBlocksOnBoot4() {
+        if (Boot.isVersion4()) {
+            assertThat(defaultProducerError).hasStackTraceContaining("orders not present in metadata after 9000 ms");
+        } else {
+            assertThat(defaultProducerError).isNull();
+        }
     }
 
     @Test
@@ -181,9 +198,11 @@ class KafkaOutageTest {
         assertThat(events(option.name())).doesNotContain(attempt.id);
     }
 
+    /** The shop's producer keeps its metadata during the outage, which is the default only before Kafka 4. */
     private ConfigurableApplicationContext start(MySql database, boolean mailer) {
         return App.of(Lesson23Application.class, Alternatives.class).with(database).with(kafka)
             .load("lesson23/application.properties").set("spring.kafka.listener.auto-startup", mailer)
+            .set(PRODUCER + "metadata.recovery.strategy", "none")
             .set("spring.lifecycle.timeout-per-shutdown-phase", "0s").start();
     }
 

@@ -93,12 +93,13 @@ class NPlusOneTest {
     }
 
     @Test
-    void fetchJoinOnACollectionPagesInMemory() {
+    void fetchJoinOnACollectionPagesInMemoryOnHibernate6() {
         try (EntityManager entityManager = app.getBean(EntityManagerFactory.class).createEntityManager()) {
             var page = entityManager.createQuery("from Member m join fetch m.posts").setMaxResults(10);
             statistics(app).clear();
             assertThat(page.getResultList()).hasSize(10);
-            assertThat(statistics(app).getEntityStatistics(Member.class.getName()).getLoadCount()).isEqualTo(100);
+            assertThat(statistics(app).getEntityStatistics(Member.class.getName()).getLoadCount())
+                .isEqualTo(Boot.isVersion4() ? 10 : 100);
         }
     }
 

@@ -2,6 +2,7 @@ package outage.routes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import static outage.routes.Steps.lab;
 
 import java.util.Map;
@@ -20,6 +21,8 @@ import org.springframework.data.redis.cache.RedisCacheManager;
 import org.springframework.data.redis.cache.RedisCacheWriter;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import outage.support.App;
+import outage.support.Boot;
+import outage.support.Program;
 import outage.support.Redis;
 
 /** Compares Spring's cache annotations on Redis with their steps. */
@@ -41,7 +44,7 @@ class CacheRowsTest {
     @BeforeAll
     static void start() {
         redis = new Redis();
-        context = App.of(Application.class, Methods.class).with(redis).start();
+        context = App.of(Application.class, Methods.class, Boot.ImmediateCacheWrites.class).with(redis).start();
         methods = context.getBean(Methods.class);
     }
 
@@ -107,6 +110,25 @@ class CacheRowsTest {
             }
         })).isEmpty();
         assertThat(lab(5, CACHEABLE.formatted("sync=yes")).metric("r.statements")).isOne().isEqualTo(loads.get());
+    }
+
+    /** Boot 4 writes the value in the background by default, so the lock is released before Redis has the value. */
+    @Test
+    void aLockPerKeyNeedsImmediateWritesOnBoot4() {
+        try (var defaults = App.of(Application.class, Methods.class).with(redis).start()) {
+            Methods cached = defaults.getBean(Methods.class);
+            cached.cacheable(2, () -> { });
+            await().atMost(Program.TIMEOUT).until(() -> keys() == 1);
+            Object lock = new Object();
+            redis.cli("CLIENT", "PAUSE", "3000", "WRITE");
+            assertThat(Race.together(5, () -> {
+                synchronized (lock) {
+                    cached.cacheable(1, loads::incrementAndGet);
+                }
+            })).isEmpty();
+            assertThat(loads).hasValue(Boot.isVersion4() ? 5 : 1);
+            await().atMost(Program.TIMEOUT).until(() -> keys() == 2);
+        }
     }
 
     // routes row: `@CacheEvict`

@@ -23,6 +23,8 @@ import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.data.redis.listener.ChannelTopic;
 import org.springframework.data.redis.listener.RedisMessageListenerContainer;
+import org.springframework.session.SessionRepository;
+import org.springframework.session.data.redis.RedisIndexedSessionRepository;
 import outage.support.App;
 import outage.support.Boot;
 import outage.support.Program;
@@ -64,23 +66,28 @@ class LettuceTest {
         lab = new Served("two.lab");
         try (var app = shop("cache").set("spring.cache.redis.time-to-live", "10m").start()) {
             Shop shop = app.getBean(Shop.class);
-            assertThat(List.of(shop.product(1), shop.product(1), shop.product(2))).containsExactly(1, 1, 2);
+            assertThat(List.of(read(app, 1), read(app, 1), read(app, 2))).containsExactly(1, 1, 2);
             assertThat(template(app).getExpire("products::1")).isBetween(1L, 600L);
             shop.evictProducts();
-            assertThat(shop.product(1)).isEqualTo(3);
+            expectCached(app, 1, false);
+            assertThat(read(app, 1)).isEqualTo(3);
             lab.inject("power-cut redis-1");
             assertThatThrownBy(() -> shop.product(1)).isInstanceOf(QueryTimeoutException.class);
             powerOn(app);
-            assertThat(List.of(shop.product(1), shop.product(1))).containsExactly(4, 4);
+            assertThat(shop.product(1)).isEqualTo(4);
+            // Boot 4 writes through a second connection. A write that finds it dead is lost, so a later miss refills.
+            if (Boot.isVersion4()) await().atMost(Program.TIMEOUT).until(() -> shop.product(1) == shop.product(1));
+            else assertThat(shop.product(1)).isEqualTo(4);
         }
     }
 
     @Test
     void aSessionSurvivesOnlyWithTheAppendOnlyFile() throws Exception {
         lab = new Served("two.lab");
-        String type = "spring.session.redis.repository-type";
+        String type = "spring.session." + (Boot.isVersion4() ? "data.redis" : "redis") + ".repository-type";
         try (var plain = shop("cache").web().set(type, "default").start();
              var indexed = shop("durable").web().set(type, "indexed").start()) {
+            assertThat(indexed.getBean(SessionRepository.class)).isInstanceOf(RedisIndexedSessionRepository.class);
             HttpClient first = HttpClient.newBuilder().cookieHandler(new CookieManager()).build();
             HttpClient second = HttpClient.newBuilder().cookieHandler(new CookieManager()).build();
             assertThat(List.of(visit(first, plain), visit(first, plain))).containsExactly("1", "2");
@@ -101,9 +108,12 @@ class LettuceTest {
             awaitMessage(probing, "before");
             lab.inject("power-cut redis-1");
             powerOn(plain);
-            await().atMost(Program.TIMEOUT).until(() -> template(plain).convertAndSend("news", "after") == 1);
+            // On Boot 4, Lettuce has TCP keepalive by default, and sends its first probe after 13 s.
+            long subscribers = Boot.isVersion4() ? 2 : 1;
+            await().atMost(Program.TIMEOUT).until(() -> template(plain).convertAndSend("news", "after") == subscribers);
             awaitMessage(probing, "after");
-            assertThat(plain.getBean(Subscriber.class).received).containsExactly("before");
+            if (Boot.isVersion4()) awaitMessage(plain, "after");
+            else assertThat(plain.getBean(Subscriber.class).received).containsExactly("before");
         }
     }
 
@@ -114,7 +124,7 @@ class LettuceTest {
             .set("spring.data.redis.sentinel.nodes", lab.address("s1") + "," + lab.address("s2"))
             .set("spring.data.redis.lettuce.read-from", "upstream").set("spring.data.redis.timeout", "2s").start()) {
             Shop shop = app.getBean(Shop.class);
-            assertThat(shop.product(1)).isEqualTo(1);
+            assertThat(read(app, 1)).isEqualTo(1);
             lab.inject("power-cut redis-1");
             await().atMost(Program.TIMEOUT).ignoreExceptions().until(() -> shop.product(2) == shop.product(2));
             assertThat(shop.product(1)).as("the replica has the entry").isEqualTo(1);
@@ -133,6 +143,19 @@ class LettuceTest {
         for (ApplicationContext app : apps) {
             await().atMost(Program.TIMEOUT).ignoreExceptions().until(() -> !template(app).hasKey("absent"));
         }
+    }
+
+    private static int read(ApplicationContext app, long id) {
+        int product = app.getBean(Shop.class).product(id);
+        expectCached(app, id, true);
+        return product;
+    }
+
+    /** Boot 3 changes the cache before the method returns, whereas Boot 4 does so in the background. */
+    private static void expectCached(ApplicationContext app, long id, boolean cached) {
+        Runnable check = () -> assertThat(template(app).hasKey("products::" + id)).isEqualTo(cached);
+        if (Boot.isVersion4()) await().atMost(Program.TIMEOUT).untilAsserted(check::run);
+        else check.run();
     }
 
     private static StringRedisTemplate template(ApplicationContext app) {

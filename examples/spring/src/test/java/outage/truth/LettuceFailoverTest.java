@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.springframework.dao.QueryTimeoutException;
+import outage.support.Boot;
 import outage.support.Program;
 import outage.support.Redis;
 import outage.support.Sentinels;
@@ -63,7 +64,7 @@ class LettuceFailoverTest {
     }
 
     @Test // lettuce.cluster-stale, lettuce.cluster-period, lettuce.cluster-adaptive
-    void keepsTheSlotMapOfAClusterUnlessARefreshIsConfigured() {
+    void keepsTheSlotMapOfAClusterUnlessARefreshIsEnabled() {
         List<Redis> nodes = cluster();
         var seeds = Map.of("spring.data.redis.cluster.nodes", nodes.get(1).address(),
             "spring.data.redis.timeout", "1s");
@@ -76,10 +77,16 @@ class LettuceFailoverTest {
             periodic.awaitReply("b");
             elapsed("the periodic refresh", killed);
             var options = (ClusterClientOptions) adaptive.factory().getRequiredNativeClient().getOptions();
-            assertThat(options.getTopologyRefreshOptions().getAdaptiveRefreshTimeout()).hasSeconds(30);
+            assertThat(options.getTopologyRefreshOptions().getAdaptiveRefreshTimeout())
+                .hasSeconds(Boot.isVersion4() ? 5 : 30);
             assertThat(adaptive.awaitEvents(PersistentReconnectsAdaptiveRefreshTriggeredEvent.class, 1).get(0)
                 .getAttempt()).isEqualTo(5);
-            assertThatThrownBy(() -> plain.get("b")).isInstanceOf(QueryTimeoutException.class);
+            if (Boot.isVersion4()) {
+                plain.awaitReply("b");
+                elapsed("the default adaptive refresh", killed);
+            } else {
+                assertThatThrownBy(() -> plain.get("b")).isInstanceOf(QueryTimeoutException.class);
+            }
         } finally {
             nodes.forEach(Redis::close);
         }

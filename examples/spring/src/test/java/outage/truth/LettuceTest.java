@@ -16,6 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.dao.QueryTimeoutException;
 import org.springframework.data.redis.RedisConnectionFailureException;
+import outage.support.Boot;
 import outage.support.Program;
 import outage.support.Redis;
 import outage.support.Relay;
@@ -44,7 +45,7 @@ class LettuceTest {
             assertThat(app.factory().getClientConfiguration().getReadFrom()).isEmpty();
             assertThat(app.factory().getClientResources().reconnectDelay().createDelay(20)).hasSeconds(30);
             assertThat(options.getSocketOptions().getConnectTimeout()).hasSeconds(10);
-            assertThat(options.getSocketOptions().isKeepAlive()).isFalse();
+            assertThat(options.getSocketOptions().isKeepAlive()).isEqualTo(Boot.isVersion4());
             assertThat(options.getSocketOptions().isEnableTcpUserTimeout()).isFalse();
             assertThat(options.getRequestQueueSize()).isEqualTo(Integer.MAX_VALUE);
         }

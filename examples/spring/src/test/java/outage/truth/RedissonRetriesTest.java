@@ -15,6 +15,7 @@ import org.redisson.Redisson;
 import org.redisson.api.RFuture;
 import org.redisson.api.RedissonClient;
 import org.redisson.client.RedisConnectionException;
+import org.redisson.client.RedisException;
 import org.redisson.client.RedisNoReplicasException;
 import org.redisson.client.RedisOutOfMemoryException;
 import org.redisson.client.RedisReadonlyException;
@@ -22,6 +23,7 @@ import org.redisson.client.RedisResponseTimeoutException;
 import org.redisson.config.Config;
 import org.redisson.config.ConstantDelay;
 import org.redisson.config.SingleServerConfig;
+import outage.support.Boot;
 import outage.support.Program;
 import outage.support.Redis;
 import outage.support.Relay;
@@ -96,7 +98,9 @@ class RedissonRetriesTest {
         // The first call may still take a connection whose end Redisson has not noticed.
         await().atMost(Program.TIMEOUT).untilAsserted(() -> {
             attempts.clear();
-            assertThatThrownBy(client.getAtomicLong("a")::incrementAndGet).isInstanceOf(RedisConnectionException.class);
+            assertThatThrownBy(client.getAtomicLong("a")::incrementAndGet)
+                .isExactlyInstanceOf(Boot.isVersion4() ? RedisException.class : RedisConnectionException.class)
+                .hasStackTraceContaining("Connection refused");
             assertThat(attempts).containsExactly(0, 1, 2, 3, 4);
         });
     }
