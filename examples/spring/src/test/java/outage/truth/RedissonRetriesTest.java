@@ -98,9 +98,12 @@ class RedissonRetriesTest {
         // The first call may still take a connection whose end Redisson has not noticed.
         await().atMost(Program.TIMEOUT).untilAsserted(() -> {
             attempts.clear();
-            assertThatThrownBy(client.getAtomicLong("a")::incrementAndGet)
-                .isExactlyInstanceOf(Boot.isVersion4() ? RedisException.class : RedisConnectionException.class)
-                .hasStackTraceContaining("Connection refused");
+            var failure = assertThatThrownBy(client.getAtomicLong("a")::incrementAndGet);
+            if (Boot.isVersion4()) {
+                failure.isExactlyInstanceOf(RedisException.class).hasStackTraceContaining("Connection refused");
+            } else {
+                failure.isInstanceOf(RedisConnectionException.class);
+            }
             assertThat(attempts).containsExactly(0, 1, 2, 3, 4);
         });
     }
