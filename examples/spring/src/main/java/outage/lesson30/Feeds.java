@@ -4,7 +4,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.springframework.data.redis.connection.StringRedisConnection;
 import org.springframework.data.redis.core.RedisCallback;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.stereotype.Service;
@@ -27,10 +26,11 @@ public class Feeds {
     // snippet: 30.1
     void push(long id, List<Long> fans) {
         redis.executePipelined((RedisCallback<?>) raw -> {
-            var c = (StringRedisConnection) raw;
+            var c = raw.zSetCommands();
             for (long fan : fans) {
-                c.zAdd("feed:" + fan, id, "" + id);
-                c.zRemRange("feed:" + fan, 0, -501); // Keeps 500.
+                byte[] key = ("feed:" + fan).getBytes();
+                c.zAdd(key, id, ("" + id).getBytes());
+                c.zRemRange(key, 0, -501); // Keeps 500.
             }
             return null;
         });
