@@ -99,6 +99,9 @@ static const struct edit of_producers[EDITS_MOST] = {
 static const struct edit of_readers[EDITS_MOST] = {
     {"work", {"1ms", "4ms", "10ms", "50ms", "500ms"}}, {"commit", {"auto", "after", "before", "batch"}},
     {"session-timeout", {"6s", "10s", "45s"}}, {"auto-offset-reset", {"latest", "earliest"}}};
+static const struct edit of_listeners[EDITS_MOST] = {
+    {"work", {"1ms", "4ms", "10ms", "50ms", "500ms"}}, {"concurrency", {"1", "4", "16", "64"}},
+    {"prefetch", {"1", "10", "250", "0"}}, {"ack", {"after", "before", "none"}}};
 static const struct edit of_database_callers[EDITS_MOST] = {
     {"maximumPoolSize", {"2", "10", "50", "200"}}, {"connectionTimeout", {"250ms", "2s", "30s"}},
     {"query_time", {"0s", "5ms", "20ms", "200ms"}}, {"maxThreads", {"4", "10", "50", "200", "1000"}}};
@@ -117,6 +120,8 @@ static const struct edit *table_of(const struct world *world, uint32_t id)
 {
     if (is_kind(world, id, KIND_WORKER) && is_kind(world, asked_by(world, id), KIND_KAFKA))
         return of_readers;
+    if (is_kind(world, id, KIND_WORKER) && !setting_is(world, id, "concurrency", "no"))
+        return of_listeners;
     if (is_kind(world, id, KIND_SERVER) && setting_is(world, id, "websocket", "yes"))
         return database_called(world, id) ? of_websocket_database_callers : of_websocket_servers;
     if (is_kind(world, id, KIND_SERVER) && database_called(world, id))

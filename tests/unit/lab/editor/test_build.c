@@ -289,6 +289,7 @@ static void each_value_has_a_label_and_can_be_set(void **state)
     }
     type(session, "add client taxis on users-1 to=chat op=location");
     type(session, "add mariadb maria on users-1");
+    type(session, "add worker listener on users-1 from=mq concurrency=2");
     type(session, "add hpa scale on users-1 target=web");
     type(session, "add asg group on users-1 target=chat");
     type(session, "link app-1 redis-1");
@@ -297,6 +298,7 @@ static void each_value_has_a_label_and_can_be_set(void **state)
                                             {"cache", "maxmemory", "100mb", "100 MiB"},
                                             {"cache", "save", "5 1", "Every 5 s"},
                                             {"taxis", "rate", "5000/s", "5,000/s"},
+                                            {"listener", "concurrency", "4", "4 consumers"},
                                             {"taxis", "connections", "1000", "1,000 users"}};
     for (size_t i = 0; i < sizeof labels / sizeof *labels; i++) {
         char label[100] = "";

@@ -22,7 +22,8 @@ class IdleTimeTest {
         .doOnChannelInit((observer, channel, address) -> accepted.add(channel))
         .handle((request, response) -> response.sendString(Mono.just("ok"))).bindNow();
     // real: maxIdleTime(Duration.ofSeconds(1))
-    private final ConnectionProvider.Builder builder = ConnectionProvider.builder("api").maxIdleTime(Duration.ofSeconds(1));
+    private final ConnectionProvider.Builder builder =
+        ConnectionProvider.builder("api").maxIdleTime(Duration.ofSeconds(1));
     private ConnectionProvider pool;
 
     @AfterEach
@@ -51,6 +52,7 @@ class IdleTimeTest {
     }
 
     private void get() {
-        HttpClient.create(pool).get().uri("http://127.0.0.1:" + server.port()).responseContent().aggregate().asString().block();
+        HttpClient.create(pool).get().uri("http://127.0.0.1:" + server.port())
+            .responseContent().aggregate().asString().block();
     }
 }
