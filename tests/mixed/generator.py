@@ -15,7 +15,7 @@ CALM_S, LOW_LOAD_S, COUNT_FROM_S, COUNT_TO_S, IDLE_S = 30, 110, 500, 530, 700
 DATABASES = ("postgres", "mysql", "mariadb")
 # Without one of these settings, a real system does not heal either, so minimizing keeps them.
 ESSENTIAL = frozenset(
-    "rate op retry ping socketTimeout maxLifetime auto-offset-reset sync_binlog heartbeat so_keepalive tcp_keepidle "
+    "to via from replicaof rate op retry ping socketTimeout maxLifetime auto-offset-reset sync_binlog heartbeat so_keepalive tcp_keepidle "
     "wait_timeout idle_in_transaction_session_timeout wait rows value keys route scheduled".split()
 )
 

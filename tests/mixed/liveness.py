@@ -23,7 +23,8 @@ from mixed.properties import RefusedError, RunError, is_websocket, metrics, outa
 
 SECOND = 10**9
 LAST_FAULT_S = 30
-TRIALS = 20  # Each system gets this many schedules of faults.
+# A system that is cheap to run gets more schedules of faults, so that each takes about the same time.
+EVENT_BUDGET, MIN_TRIALS, MAX_TRIALS = 1_500_000, 5, 100
 CLIENT_OPTIONS = (
     "maxIdleTime=200ms evictInBackground=1s",
     "readMode=slave",
@@ -76,12 +77,14 @@ def add_client_options(rng: random.Random, line: str) -> str:
     return " ".join([line, *(option for option in options if f" {option.partition('=')[0]}=" not in line)])
 
 
-def list_operations(component: Component) -> list[tuple[str, ...]]:
+def list_operations(component: Component, is_healthy: bool) -> list[tuple[str, ...]]:
     """Returns the admin commands that interrupt this component, each followed by the commands that end it."""
     name, settings = component.name, component.settings
     operations: list[tuple[str, ...]] = []
     if name == "pair-a":
-        operations = 3 * [("FAILOVER",)] + [("FAILOVER TIMEOUT 500",), ("BGREWRITEAOF",), ("CLIENT KILL TYPE replica",)]
+        # Without TIMEOUT, real Redis also waits forever if its replica has to reconnect ("Can't SYNC while failing over").
+        operations = 5 * [("FAILOVER",)] if is_healthy else []
+        operations += [("FAILOVER TIMEOUT 500",), ("BGREWRITEAOF",), ("CLIENT KILL TYPE replica",)]
     elif component.kind == "store":
         operations = [("CLUSTER FAILOVER",)] if "cluster-enabled" in settings else [("BGSAVE",), ("CLIENT KILL TYPE normal",)]
     elif component.kind == "sentinel":
@@ -132,10 +135,11 @@ def schedule_faults(rng: random.Random, system: World, calm_instants: list[list[
     """Adds one to three episodes. A later one aims at the events that the earlier ones cause, such as an election."""
     world, components, earliest = system, system.components(), 1
     repaired = {component.name: 1 for component in components}
-    for _ in range(rng.choice((1, 1, 2, 3))):
+    for _ in range(rng.choice((1, 1, 1, 1, 2, 3))):
         victim = rng.choice([component for component in components if component.kind != "client"])
-        length, operations = rng.choice((1, 3, 8, 15)), list_operations(victim)
+        operations = list_operations(victim, is_healthy=not world.episodes)
         is_operation = bool(operations) and rng.random() < 0.5
+        length = 8 if is_operation else rng.choice((1, 3, 8, 15))
         fault, *repairs = rng.choice(operations) if is_operation else choose_episode(rng, victim, components, length)
         # Episodes overlap only if they break different components, and an admin command needs a system that is running.
         earliest = max(earliest, max(repaired.values()) if is_operation else repaired[victim.name])
@@ -160,7 +164,8 @@ def generate_suspects(seed: int, spring: bool) -> Iterator[World]:
     add_system(b)
     system = World(seed, [add_client_options(rng, line) for line in b.adds], [])
     instants = trace_instants(system)
-    for _ in range(TRIALS):
+    events = run(system.text() + f"run {LAST_FAULT_S}s\n")["events"]
+    for _ in range(min(MAX_TRIALS, max(MIN_TRIALS, EVENT_BUDGET // events))):
         # A schedule may be impossible, for example if it pauses an instance that a rollout has just stopped.
         with contextlib.suppress(RefusedError):
             trial = schedule_faults(rng, system, instants)
