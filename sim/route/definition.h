@@ -1,5 +1,5 @@
 /*
- * A route's definition: its lines as data, without pointers.  docs/routes.md describes the
+ * A route's definition: its lines as data, without pointers.  docs/reference/routes.md describes the
  * language.
  *
  * The parser builds definitions for `route` components, and the shorthand builds them from released

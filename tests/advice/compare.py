@@ -120,9 +120,9 @@ def read_table(path: Path) -> list[tuple[Line, set[str]]]:
 
 
 def compare_table(root: Path, markers: Markers) -> Iterator[Line]:
-    english, korean = read_table(root / "docs/routes.md"), read_table(root / "docs/routes.ko.md")
+    english, korean = read_table(root / "docs/reference/routes.md"), read_table(root / "docs/reference/routes.ko.md")
     if not english:
-        yield Line(root / "docs/routes.md", 1, "the Spring table is missing")
+        yield Line(root / "docs/reference/routes.md", 1, "the Spring table is missing")
     marked = {marker.text.replace("`", "") for marker in markers.rows}
     cells = {cell.text.replace("`", "") for cell, _ in english}
     for cell, _ in english:
@@ -130,7 +130,7 @@ def compare_table(root: Path, markers: Markers) -> Iterator[Line]:
             yield Line(cell.path, cell.number, f"no `routes row: {cell.text}` in {EXAMPLE}")
     for marker in markers.rows:
         if marker.text.replace("`", "") not in cells:
-            yield Line(marker.path, marker.number, f"docs/routes.md has no row: {marker.text}")
+            yield Line(marker.path, marker.number, f"docs/reference/routes.md has no row: {marker.text}")
     for row, own in itertools.zip_longest(english, korean):
         if not row or not own:
             cell = (row or own)[0]

@@ -50,8 +50,8 @@ FILES = {
     // routes row: `@Version`
 }
 """,
-    "docs/routes.md": TABLE,
-    "docs/routes.ko.md": TABLE,
+    "docs/reference/routes.md": TABLE,
+    "docs/reference/routes.ko.md": TABLE,
 }
 
 
@@ -104,8 +104,8 @@ class SourcesTest(unittest.TestCase):
             (JAVA, "real: @Lock(WRITE)", "real: @Lock", ["en.md:3", "Shop.java:4"]),
             (JAVA, "LockModeType.WRITE", "LockModeType.READ", ["Shop.java:4"]),
             (JAVA, "row: `@Version`", "row: `@Id`", ["routes.md:3", "Shop.java:11"]),
-            ("docs/routes.ko.md", "`commit`", "`rollback`", ["routes.ko.md:3"]),
-            ("docs/routes.ko.md", "| `@Version` | `begin` and `commit` |\n", "", ["routes.md:3"]),
+            ("docs/reference/routes.ko.md", "`commit`", "`rollback`", ["routes.ko.md:3"]),
+            ("docs/reference/routes.ko.md", "| `@Version` | `begin` and `commit` |\n", "", ["routes.md:3"]),
         ]
         for name, old, new, expected in faults:
             with self.subTest(file=name, old=old):

@@ -1,7 +1,7 @@
 """kinds.py OUTAGE ko|en: writes the reference of kinds, parameters and metrics from the output of `outage kinds`.
 
-    python3 tests/docs/kinds.py build/release/outage en >docs/kinds.md
-    python3 tests/docs/kinds.py build/release/outage ko >docs/kinds.ko.md
+    python3 tests/docs/kinds.py build/release/outage en >docs/reference/kinds.md
+    python3 tests/docs/kinds.py build/release/outage ko >docs/reference/kinds.ko.md
 """
 
 import re

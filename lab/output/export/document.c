@@ -1,5 +1,5 @@
 /*
- * What a headless run is written as: the JSON document of docs/outputs.md, rows of CSV.
+ * What a headless run is written as: the JSON document of docs/reference/outputs.md, rows of CSV.
  */
 #include "lab/output/export/document.h"
 

@@ -1,5 +1,5 @@
 /*
- * What a headless run is written as: the JSON document of docs/outputs.md, rows of CSV.
+ * What a headless run is written as: the JSON document of docs/reference/outputs.md, rows of CSV.
  */
 #ifndef LAB_OUTPUT_EXPORT_DOCUMENT_H
 #define LAB_OUTPUT_EXPORT_DOCUMENT_H
