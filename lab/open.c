@@ -1,22 +1,32 @@
-/* Opens what the word behind `outage` names: a path, a name or an address. */
+/* Opens a path, a name or an address, and gives each screen the address and title that lead back
+ * to it. */
 #include "lab/open.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/app/building/building.h"
+#include "lab/app/clock/task.h"
+#include "lab/app/explore/explore.h"
+#include "lab/app/input/dispatch.h"
+#include "lab/app/input/keys.h"
 #include "lab/app/open/home.h"
 #include "lab/app/open/linked.h"
 #include "lab/app/open/open.h"
 #include "lab/base/files/alloc.h"
+#include "lab/base/files/file_system.h"
+#include "lab/base/words/words.h"
 #include "lab/bridge.h"
 #include "lab/course/brief/brief.h"
+#include "lab/course/incident/play/nights.h"
 #include "lab/import/import.h"
 #include "lab/screens.h"
 #include "lab/screens/lesson/flow/flow.h"
-#include "lab/screens/on_call/on_call.h"
 #include "lab/screens/lesson/meeting/guest.h"
-#include "lab/base/files/file_system.h"
+#include "lab/screens/on_call/on_call.h"
+#include "lab/screens/on_call/screen.h"
 #include "lab/tui/term/host.h"
 
 static bool open_lesson(struct model *model, const char *folder)
@@ -224,4 +234,235 @@ bool open_address(struct model *model, const struct address *address)
         say_unknown(model, address->name);
     free(path);
     return opened;
+}
+
+/* --- the address of a screen ------------------------------------------------------------------ */
+
+static const struct {
+    const char *name;
+    struct words title;
+} steps[] = {[STEP_TRY] = {"explore", {{"Explore", "실험"}}},
+             [STEP_PREDICT] = {"guess", {{"Guess", "예측"}}},
+             [STEP_WATCH] = {"watch", {{"Watch", "관찰"}}},
+             [STEP_EXPLAIN] = {"why", {{"Why", "해설"}}},
+             [STEP_VARY] = {"fix", {{"Fix", "해결"}}},
+             [STEP_WORK] = {"work", {{"At work", "실무"}}}};
+
+static const struct list {
+    const char *name, *screen;
+    struct words title;
+} lists[] = {{"sandbox", "sandbox", {{"Sandbox", "샌드박스"}}},
+             {"on-call", "calls", {{"On call", "온콜"}}},
+             {"briefs", "briefs", {{"Design briefs", "설계 과제"}}},
+             {"meeting", "meeting", {{"Study group", "스터디 모임"}}},
+             {"summary", "summary", {{"Meeting summary", "모임 요약"}}},
+             {0}};
+
+static const struct list *open_list(const struct model *model)
+{
+    const struct list *list = lists;
+    while (list->name && strcmp(list->screen, model->screen->name) != 0)
+        list++;
+    return list->name ? list : NULL;
+}
+
+static const struct oncall *open_incident(const struct model *model)
+{
+    return word_listed(model->screen->name, "phone call retro") ? on_call_of(model)->oncall : NULL;
+}
+
+/* A run that is only repeated on the way to Why is no place of its own. */
+static enum lesson_step shown_step(const struct flow *flow)
+{
+    if (flow->then_why)
+        return STEP_EXPLAIN;
+    return flow->step < STEP_TRY || flow->step > STEP_WORK ? STEP_PREDICT : flow->step;
+}
+
+static bool is_own_lesson(const struct flow *flow)
+{
+    return flow->lesson && flow->mode == FLOW_LESSON && !flow->group;
+}
+
+/* Only a world that its name finds again has an address. */
+static bool world_add(struct text *to, const struct model *model)
+{
+    static char file[LINE_BYTES], word[ADDRESS_NAME_BYTES]; /* The lookup reads folders. */
+    if (strcmp(file, model->file) != 0) {
+        enum shelf shelf;
+        memcpy(file, model->file, sizeof file);
+        place_word(file, &TEXT_CLEARED(word));
+        char *path = places_look_up(word, &shelf);
+        if (!path || shelf != SHELF_WORLDS || strcmp(path, file) != 0)
+            word[0] = 0;
+        free(path);
+    }
+    text_printf(to, "#%s", word);
+    return word[0];
+}
+
+/* A run that has left the tour's path has no stop. A lesson opens at its first stop anyway. */
+static void append_tour_stop(struct text *to, const struct model *model)
+{
+    const struct explore *explore = explore_of(model);
+    if (explore_is_shown(model) && explore_get_stop(explore) &&
+        (explore->position.stop > 0 || !flow_of(model)->lesson))
+        text_printf(to, "&stop=%d", explore->position.stop + 1);
+}
+
+bool location_address_add(struct text *to, const struct model *model)
+{
+    const struct flow *flow = flow_of(model);
+    const struct oncall *oncall = open_incident(model);
+    if (oncall) {
+        text_printf(to, "#%s&seed=%" PRIu64, oncall_incident(oncall)->id, oncall_seed(oncall));
+    } else if (open_list(model)) {
+        text_printf(to, "#list=%s", open_list(model)->name);
+    } else if (!flow->lesson && explore_is_shown(model)) {
+        text_add(to, "#");
+        if (!explore_append_address(to, explore_of(model)))
+            return false;
+        append_tour_stop(to, model);
+    } else if (is_own_lesson(flow)) {
+        text_printf(to, "#%u&step=%s", flow->lesson->number, steps[shown_step(flow)].name);
+        if (flow->act && flow->step <= STEP_EXPLAIN)
+            text_printf(to, "&part=%u", flow->act + 1);
+        append_tour_stop(to, model);
+    } else if (model->screen != model->screens[0]) {
+        return invited_address_add(to, model) ||
+               (model->session && !flow->lesson && world_add(to, model));
+    }
+    return true;
+}
+
+bool location_append_place(struct text *to, const struct model *model)
+{
+    const struct flow *flow = flow_of(model);
+    if (!explore_is_shown(model) || (flow->lesson && !is_own_lesson(flow)))
+        return location_address_add(to, model);
+    if (flow->lesson) {
+        text_printf(to, "#%u&step=%s", flow->lesson->number, steps[STEP_TRY].name);
+        return true;
+    }
+    text_printf(to, "#explore=%s", explore_of(model)->experiment->name);
+    return explore_of(model)->experiment->is_built_in;
+}
+
+void location_title_add(struct text *to, const struct model *model)
+{
+    const struct flow *flow = flow_of(model);
+    if (open_incident(model))
+        text_printf(to, "%s %.2s", tr(model->language, "On call", "온콜"),
+                    oncall_incident(open_incident(model))->id);
+    else if (open_list(model))
+        text_add(to, model_say(model, &open_list(model)->title));
+    else if (flow->lesson)
+        text_printf(to, "%s · %s", flow_text(model)->title,
+                    model_say(model, &steps[shown_step(flow)].title));
+    else if (explore_is_shown(model))
+        text_add(to, explore_of(model)->experiment->title.in[model->language]);
+    else if (model->session && model->screen != model->screens[0])
+        session_title_add(model->session, model->language, to);
+}
+
+/* A link never skips a guess: it leads only to a step that this learner has reached. */
+static void restore_step(struct model *model, enum lesson_step step, uint32_t act)
+{
+    struct flow *flow = flow_of(model);
+    uint32_t index = flow_lesson_index(model), guessed = flow_acts_guessed(model);
+    if (step == STEP_WORK && home_of(model)->done[index] && !home_of(model)->begun[index]) {
+        memset(flow->locked, true, sizeof flow->locked);
+        flow->completed = true;
+        flow_resume(model, STEP_WORK);
+        return;
+    }
+    if (step == STEP_TRY) {
+        if (flow->step != STEP_TRY && flow_has_explore(model))
+            flow_step(model, STEP_TRY);
+        return;
+    }
+    if (flow->step == STEP_TRY) /* Explore is optional, so a link may skip it. */
+        flow_step(model, STEP_PREDICT);
+    if (step > flow->furthest && step > flow->resumed)
+        return;
+    if (step <= STEP_EXPLAIN && act != flow->act) {
+        if (act >= flow_acts(model) || (act > flow->act && !(guessed >> (act - 1) & 1)))
+            return;
+        flow->act = act;
+        flow->ended = false;
+    } else if (step == flow->step) {
+        return;
+    }
+    if (flow_open_question(model))
+        flow_step(model, STEP_PREDICT);
+    else if (step == STEP_EXPLAIN && !(flow->step == STEP_WATCH && flow->ended))
+        flow_step_after_run(model, step);
+    else
+        flow_resume(model, step);
+}
+
+/* A link's own settings and faults win over its stop, because a tour may have changed since. */
+static void restore_tour_stop(struct model *model, const struct address *address)
+{
+    const struct explore *explore = explore_of(model);
+    if (!explore_is_shown(model) || !explore->tour || !address->stop ||
+        address->stop > (uint32_t)explore->tour->stop_count)
+        return;
+    struct explore_position position = explore->position;
+    position.stop = (int)address->stop - 1;
+    if (!address->explore[0])
+        explore_go_to_stop(model, position.stop);
+    else if (plan_equals(explore->experiment, &position.plan,
+                         &explore->tour->stops[position.stop].plan))
+        explore_move(model, &position);
+}
+
+void location_restore(struct model *model, const struct address *address)
+{
+    for (enum lesson_step step = STEP_TRY; step <= STEP_WORK; step++)
+        if (is_own_lesson(flow_of(model)) && strcmp(address->step, steps[step].name) == 0)
+            restore_step(model, step, address->part ? address->part - 1 : 0);
+    restore_tour_stop(model, address);
+    for (const struct list *list = lists; list->name; list++)
+        if (model->screen == model->screens[0] && strcmp(address->list, list->name) == 0)
+            screen_enter(model, list->screen, 0);
+    if (address->meets)
+        invited_resume(model, address->part, address->question, address->round);
+}
+
+static bool names_open_question(const struct model *model, const struct address *address)
+{
+    char word[LINE_BYTES + ADDRESS_LIST_BYTES] = "";
+    struct address open;
+    invited_address_add(&TEXT(word), model);
+    address_read(word, &open);
+    return open.question && open.question == address->question && open.part == address->part &&
+           strcmp(open.lessons, address->lessons) == 0;
+}
+
+/* Goes home as Esc does. Returns false if the screen stays, for example to ask first. */
+static bool leave_screen(struct model *model)
+{
+    /* Esc stores what a group has typed. It takes two when a note is open over a field. */
+    for (int i = 0; i < 2 && model->asking && flow_of(model)->group; i++)
+        actions_press(model, &(struct key){.code = KEY_CODE_ESCAPE});
+    building_rescue(model);
+    keys_home(model);
+    return model->screen == model->screens[0];
+}
+
+void location_go(struct model *model, const char *word)
+{
+    struct address address;
+    address_read(word, &address);
+    const struct flow *flow = flow_of(model);
+    model->overlay = OVERLAY_NONE;
+    if (is_own_lesson(flow) && !task_is_on(model) && address.step[0] &&
+        strtoul(address.name, NULL, 10) == flow->lesson->number) {
+        location_restore(model, &address);
+    } else if (!task_is_on(model) && names_open_question(model, &address)) {
+        invited_switch_round(model, address.round);
+    } else if (leave_screen(model)) {
+        open_address(model, &address);
+    }
 }

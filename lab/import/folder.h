@@ -2,7 +2,7 @@
 #ifndef LAB_IMPORT_FOLDER_H
 #define LAB_IMPORT_FOLDER_H
 
-#include "lab/import/kinds.h"
+#include "lab/import/common/kinds.h"
 
 #define CORRECTIONS_FILE "outage.lab"
 

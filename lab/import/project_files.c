@@ -3,9 +3,9 @@
 #include <limits.h>
 
 #include "lab/base/files/alloc.h"
-#include "lab/import/compose/file.h"
-#include "lab/import/project.h"
-#include "lab/import/quotes.h"
+#include "lab/import/project/compose/file.h"
+#include "lab/import/common/project.h"
+#include "lab/import/common/quotes.h"
 
 static const char not_production[] =
     "test|tests|ci|e2e|example|examples|sample|samples|docs|monitor|monitoring|k6|load|perf|"

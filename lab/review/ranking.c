@@ -1,7 +1,7 @@
 /* What all findings have in common: their kind, their facts, their fixes and their order. */
 #include <assert.h>
 
-#include "lab/import/plan.h"
+#include "lab/import/common/plan.h"
 #include "lab/review/search.h"
 
 static const struct {

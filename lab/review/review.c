@@ -2,11 +2,11 @@
  * fixes. */
 #include "lab/import/import.h"
 #include "lab/base/words/printable.h"
-#include "lab/import/plan.h"
-#include "lab/import/yaml.h"
+#include "lab/import/common/plan.h"
+#include "lab/import/common/yaml.h"
 #include "lab/review/search.h"
 #include "lab/review/transactions.h"
-#include "lab/session/runner.h"
+#include "lab/session/runner/runner.h"
 #include "sim/client/client.h"
 #include "sim/server/server.h"
 

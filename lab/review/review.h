@@ -13,7 +13,7 @@
 #ifndef LAB_REVIEW_REVIEW_H
 #define LAB_REVIEW_REVIEW_H
 
-#include "lab/import/facts.h"
+#include "lab/import/common/facts.h"
 #include "lab/output/report/spof.h"
 
 #define REVIEW_TEXT_BYTES     720

@@ -1,6 +1,6 @@
 /* The imported system: its components as the report lists them, and the world that the trials run.
  */
-#include "lab/import/plan.h"
+#include "lab/import/common/plan.h"
 #include "lab/review/search.h"
 #include "sim/client/client.h"
 #include "sim/engine/depend.h"

@@ -3,7 +3,7 @@
 #include <ctype.h>
 
 #include "lab/base/words/words.h"
-#include "lab/import/spring/runtime.h"
+#include "lab/import/project/spring/runtime.h"
 #include "lab/review/search.h"
 #include "sim/server/http/calls.h"
 #include "sim/server/server.h"

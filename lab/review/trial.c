@@ -1,5 +1,5 @@
 /* One run: the world warms up, is measured under a fault, recovers, and has its losses counted. */
-#include "lab/import/plan.h"
+#include "lab/import/common/plan.h"
 #include "lab/output/report/spof_run.h"
 #include "lab/review/search.h"
 #include "sim/ledger/ledger.h"

@@ -2,7 +2,8 @@
  * Wrong data: counters, the first pairs of requests that collided, and the trace of such a pair.
  *
  * The layer that detects an anomaly reports it here.  No history is kept for any request.  To show
- * a collision, the lab replays the run with a watch on the two requests (lab/session/collision.h).
+ * a collision, the lab replays the run with a watch on the two requests
+ * (lab/session/collision/collision.h).
  */
 #ifndef SIM_LEDGER_ANOMALIES_H
 #define SIM_LEDGER_ANOMALIES_H

@@ -1,16 +1,15 @@
 /* What the client of a fanout exchange says, step by step. */
 #include "sim/rabbitmq/amqp_exchange.h"
 
+#include <string.h>
+
+#include "sim/engine/hash.h"
 #include "sim/net/post.h"
 #include "sim/net/tcp/tcp.h"
 
-/* FNV-1a, 64 bits. */
 static uint64_t number_of(const char *name)
 {
-    uint64_t number = 0xcbf29ce484222325ull;
-    for (; *name != 0; name++)
-        number = (number ^ (uint8_t)*name) * 0x100000001b3ull;
-    return number;
+    return hash_add_bytes(HASH_START, name, strlen(name));
 }
 
 void exchange_open(struct world *world, const struct connecting *by, const char *exchange,

@@ -7,7 +7,7 @@
 
 #include "lab/app/chat/chat_edit.h"
 #include "lab/app/model/screens.h"
-#include "lab/session/link_line.h"
+#include "lab/session/share/link_line.h"
 
 #define ALIASES_MOST 64
 #define MARKS_KEPT   1024

@@ -3,7 +3,7 @@
 #define LAB_APP_FOR_CHAT_H
 
 #include "lab/app/model/model.h"
-#include "lab/session/link_line.h"
+#include "lab/session/share/link_line.h"
 
 #define FOR_CHAT_SCREEN "line" /* the name of a screen that shows such a line by itself */
 

@@ -8,7 +8,7 @@
 #define LAB_APP_TRIALS_WORKER_H
 
 #include "lab/app/trials/recorder.h"
-#include "lab/session/runner.h"
+#include "lab/session/runner/runner.h"
 
 /* What is kept of one variant after its session has been closed. */
 struct recording {

@@ -3,7 +3,7 @@
 #define LAB_APP_VIEW_COLLISION_H
 
 #include "lab/app/view/stage.h"
-#include "lab/session/collision.h"
+#include "lab/session/collision/collision.h"
 #include "lab/tui/ui/controls.h"
 
 struct collision_view {

@@ -4,7 +4,7 @@
 #define LAB_APP_VIEW_COLLISION_SUMMARY_H
 
 #include "lab/app/view/picture_modes.h"
-#include "lab/session/collision.h"
+#include "lab/session/collision/collision.h"
 
 struct collision_summary {
     const struct collision *collision;

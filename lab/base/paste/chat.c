@@ -8,6 +8,7 @@
 #include <unistr.h>
 
 #include "lab/base/paste/heads.h"
+#include "sim/engine/hash.h"
 
 #define RAW_BYTES 2048 /* a whole text in decomposed Hangul, and its head */
 
@@ -68,13 +69,10 @@ static const char *line_take(const char *at, const char *end, char line[RAW_BYTE
     return at + (at < end);
 }
 
-/* FNV-1a */
+/* The final NUL counts too, so that a name cannot run into the text after it. */
 static uint64_t hash(uint64_t sum, const char *text)
 {
-    do
-        sum = (sum ^ (unsigned char)*text) * UINT64_C(1099511628211);
-    while (*text++);
-    return sum;
+    return hash_add_bytes(sum, text, strlen(text) + 1);
 }
 
 /* The message that is being read. */
@@ -98,7 +96,7 @@ static void add(struct chat *chat, const struct writer *writer, const char *text
     memcpy(line->name, writer->name, sizeof line->name);
     line->cut = !copy(line->text, sizeof line->text, text, bytes);
     line->timed = writer->clock[0];
-    line->mark = hash(hash(hash(UINT64_C(14695981039346656037), line->name), writer->clock), text);
+    line->mark = hash(hash(hash(HASH_START, line->name), writer->clock), text);
     for (uint32_t i = 0; line->timed && i < chat->count; i++) /* said twice in one minute */
         line->mark += chat->lines[i].mark == line->mark;
     chat->count++;

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 
 #include "lab/base/files/alloc.h"
-#include "lab/session/runner.h"
+#include "lab/session/runner/runner.h"
 
 #define WHY_BYTES 512
 

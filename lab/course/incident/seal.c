@@ -7,6 +7,7 @@
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
 #include "lab/cli/batch.h"
+#include "sim/engine/hash.h"
 
 #define COLUMNS         76
 #define LINES_TO_READ   5
@@ -15,14 +16,6 @@
 static const char letters[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 static const char head[] = SEALED;
 static const char *const names[] = {"world.lab", "en.md", "ko.md"};
-
-static uint64_t digest_of(const char *at, size_t bytes)
-{
-    uint64_t digest = 14695981039346656037ull; /* FNV-1a */
-    for (size_t i = 0; i < bytes; i++)
-        digest = (digest ^ (unsigned char)at[i]) * 1099511628211ull;
-    return digest;
-}
 
 static char **file_at(struct incident_files *files, unsigned i)
 {
@@ -69,7 +62,7 @@ void seal_write(FILE *file, const struct incident *incident, const struct incide
         "This file is encoded to prevent spoilers, not encrypted. To extract it: outage open FILE",
         "스포일러 방지용 인코딩이며 암호화가 아닙니다. outage open FILE로 풀 수 있습니다.");
     letters_write(file, packed, bytes);
-    fprintf(file, "end %016llx\n", (unsigned long long)digest_of(packed, bytes));
+    fprintf(file, "end %016llx\n", (unsigned long long)hash_add_bytes(HASH_START, packed, bytes));
     free(packed);
 }
 
@@ -151,7 +144,8 @@ const struct error_code *seal_read(const char *words, size_t bytes, struct incid
     char *packed = letters_read(at, last, &packed_bytes);
     char digest[17] = "";
     memcpy(digest, last + 5, 16);
-    bool whole = packed && digest_of(packed, packed_bytes) == strtoull(digest, NULL, 16) &&
+    bool whole = packed &&
+                 hash_add_bytes(HASH_START, packed, packed_bytes) == strtoull(digest, NULL, 16) &&
                  files_take(packed, packed_bytes, files);
     free(packed);
     if (!whole)

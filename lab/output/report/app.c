@@ -9,6 +9,7 @@
 #include "sim/ledger/ledger.h"
 #include "sim/redis/store.h"
 #include "sim/client/guest.h"
+#include "sim/engine/hash.h"
 
 #define KEYS_MOST  20000u
 #define ROWS_MOST  200u /* of the table */
@@ -104,11 +105,8 @@ static uint64_t name_sum(const struct world *world, uint32_t key)
 {
     char name[512];
     struct text text = TEXT(name);
-    uint64_t sum = 14695981039346656037u;
     store_key_name(&text, world, key);
-    for (size_t i = 0; i < text.used; i++)
-        sum = (sum ^ (unsigned char)name[i]) * 1099511628211u;
-    return sum;
+    return hash_add_bytes(HASH_START, name, text.used);
 }
 
 static int by_name(const void *a, const void *b)

@@ -5,7 +5,7 @@
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
 #include "lab/output/report/spof_run.h"
-#include "lab/session/runner.h"
+#include "lab/session/runner/runner.h"
 #include "sim/route/mix.h"
 
 #define LOG_MOST (256u << 20) /* bytes */

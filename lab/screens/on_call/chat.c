@@ -6,7 +6,7 @@
 
 #include "lab/app/chat/chat_step.h"
 #include "lab/screens/on_call/screen.h"
-#include "lab/session/link_line.h"
+#include "lab/session/share/link_line.h"
 
 #define SAME_EVENING_MS (UINT64_C(6) * 60 * 60 * 1000)
 

@@ -8,7 +8,7 @@
 #include "lab/cli/batch.h"
 #include "lab/cli/manual.h"
 #include "lab/import/import.h"
-#include "lab/session/runner.h"
+#include "lab/session/runner/runner.h"
 #include "lab/search/limit/report.h"
 #include "lab/tui/term/wall.h"
 

@@ -2,7 +2,7 @@
 #include "lab/search/limit/progress.h"
 
 #include "lab/search/limit/worker.h"
-#include "lab/session/runner.h"
+#include "lab/session/runner/runner.h"
 #include "sim/client/client.h"
 
 static void count_connected_users(struct limit_progress *progress, struct world *world)

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "lab/search/limit/worker.h"
-#include "lab/session/runner.h"
+#include "lab/session/runner/runner.h"
 
 static uint32_t within(uint32_t number, uint32_t least, uint32_t most)
 {

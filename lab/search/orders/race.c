@@ -5,9 +5,9 @@
 #include <string.h>
 
 #include "lab/base/errors.h"
-#include "lab/base/words/hash.h"
 #include "lab/search/orders/follow.h"
 #include "sim/engine/names.h"
+#include "sim/engine/hash.h"
 
 /* This outlasts the defaults of InnoDB's lock timeout (50 s) and of a pool's timeout (30 s). */
 #define STUCK_NS         (120 * SECOND_NS)

@@ -18,7 +18,7 @@
 #include "lab/base/files/thread.h"
 #include "lab/tui/term/wall.h"
 #include "lab/search/spof/worst.h"
-#include "lab/session/runner.h"
+#include "lab/session/runner/runner.h"
 
 #define REPORT_BYTES   1048576
 #define PROGRESS_CELLS 78

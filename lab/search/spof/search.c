@@ -6,7 +6,7 @@
 
 #include "lab/base/files/grow.h"
 #include "lab/search/spof/try.h"
-#include "lab/session/runner.h"
+#include "lab/session/runner/runner.h"
 
 /* --- what is tried ---------------------------------------------------------------------------- */
 

@@ -2,7 +2,7 @@
 #include <stdlib.h>
 
 #include "lab/search/spof/try.h"
-#include "lab/session/runner.h"
+#include "lab/session/runner/runner.h"
 
 static struct client_counts heard_now(struct world *world)
 {

@@ -11,7 +11,7 @@
 #include "lab/base/errors.h"
 #include "lab/base/words/printable.h"
 #include "lab/search/sweep/sweep_plan.h"
-#include "lab/session/runner.h"
+#include "lab/session/runner/runner.h"
 
 #define WARNINGS_MAX   64
 #define WARNING_BUILDS 256   /* The combinations that are built in advance to find warnings. */

@@ -16,7 +16,7 @@
 #include <unistd.h>
 
 #include "lab/search/sweep/sweep_plan.h"
-#include "lab/session/runner.h"
+#include "lab/session/runner/runner.h"
 #include "lab/tui/term/wall.h"
 
 #define RING    (4u * SWEEP_COMBINATIONS_MAX) /* outcomes that may wait for an earlier one */

@@ -3,7 +3,7 @@
 #define LAB_COURSE_INCIDENT_PLAY_NIGHTS_H
 
 #include "lab/course/incident/play/call.h"
-#include "lab/session/link_line.h"
+#include "lab/session/share/link_line.h"
 
 #define NIGHTS_MOST     8
 #define NIGHT_ROWS_MOST (NIGHTS_MOST + 32)

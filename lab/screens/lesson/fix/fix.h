@@ -2,11 +2,14 @@
 #ifndef LAB_SCREENS_LESSON_FIX_FIX_H
 #define LAB_SCREENS_LESSON_FIX_FIX_H
 
+#include <string.h>
+
 #include "lab/app/code/editor.h"
 #include "lab/app/numbers/figures.h"
 #include "lab/screens/lesson/fix/table.h"
 #include "lab/screens/lesson/flow/flow.h"
 #include "lab/tui/ui/controls.h"
+#include "sim/engine/hash.h"
 
 #define FIX_NUMBERED 9 /* Only so many options have a digit. */
 
@@ -37,12 +40,9 @@ static inline struct trial *fix_selected(const struct model *model)
 }
 
 /* Continues an FNV-1a hash.  Stored progress contains its values, so they must never change. */
-#define FIX_HASH_START UINT64_C(14695981039346656037)
 static inline uint64_t fix_hash(uint64_t hash, const char *text)
 {
-    for (; *text; text++)
-        hash = (hash ^ (unsigned char)*text) * UINT64_C(1099511628211);
-    return hash;
+    return hash_add_bytes(hash, text, strlen(text));
 }
 
 /* --- What Enter does (screen.c) --------------------------------------------------------------- */

@@ -316,7 +316,7 @@ static uint64_t hash_of(const struct lesson *lesson)
 {
     const char *const files[] = {lesson->world, lesson->text[LANGUAGE_EN].source,
                                  lesson->text[LANGUAGE_KO].source};
-    uint64_t hash = FIX_HASH_START;
+    uint64_t hash = HASH_START;
     for (size_t i = 0; i < sizeof files / sizeof *files; i++)
         hash = fix_hash(hash, files[i]);
     return hash;

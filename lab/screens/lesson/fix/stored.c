@@ -48,7 +48,7 @@ struct fix_table *fix_table_open(const struct model *model)
 
 static uint32_t source_hash(const struct fix_table *table, unsigned source)
 {
-    uint64_t hash = fix_hash(FIX_HASH_START, table->sources[source] ? table->sources[source] : "");
+    uint64_t hash = fix_hash(HASH_START, table->sources[source] ? table->sources[source] : "");
     return (uint32_t)(hash ^ hash >> 32);
 }
 

@@ -6,7 +6,7 @@
 
 #include "lab/base/files/alloc.h"
 #include "lab/session/language/script.h"
-#include "lab/session/runner.h"
+#include "lab/session/runner/runner.h"
 
 /* Appends the commands of a line in their canonical spelling, so that equal changes compare equal.
  */

@@ -1,5 +1,5 @@
 /* How single facts change a review.  Each test adds them after the import and before the search. */
-#include "lab/import/kinds.h"
+#include "lab/import/common/kinds.h"
 #include "lab/review/report.h"
 #include "tests/unit/fixtures/import_fixture.h"
 

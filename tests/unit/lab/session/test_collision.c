@@ -1,7 +1,7 @@
 /* Collisions as a screen and `report collision` get them, a client's mix, and curl on a route. */
 #include "tests/unit/fixtures/session_fixture.h"
 
-#include "lab/session/collision.h"
+#include "lab/session/collision/collision.h"
 
 #define SHOP                                                                                       \
     "seed 3\nnetwork latency=0.5ms\nmachine phones\nmachine app-1\nmachine app-2\nmachine db-1\n"  \

@@ -10,7 +10,7 @@
 #include <stdatomic.h>
 #include <sys/resource.h>
 
-#include "lab/session/runner.h"
+#include "lab/session/runner/runner.h"
 
 #define RUNS    40
 #define ENDLESS UINT64_MAX

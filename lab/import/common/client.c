@@ -1,0 +1,67 @@
+/*
+ * The clients of an imported world: without one it stands there, and nothing happens.
+ */
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "lab/import/common/kinds.h"
+
+/* Is a person there who typed this very command?  A script's shell leads the process group; a pipe
+ * goes on to another program. */
+static bool can_ask(const struct import *import)
+{
+    struct stat out;
+    return import->wrong == 0 && strcmp(import->file, "-") != 0 && isatty(STDIN_FILENO) &&
+           isatty(STDERR_FILENO) && getpgrp() == getpid() && fstat(STDOUT_FILENO, &out) == 0 &&
+           !S_ISFIFO(out.st_mode) && !S_ISSOCK(out.st_mode);
+}
+
+/* Enter is yes; the end of the input is no. */
+static bool person_wants(const struct import *import)
+{
+    char answer[16];
+    fputs(tr(import->language, "Add a client? Without one, the system receives no traffic [Y/n] ",
+             "클라이언트도 추가할까요? 클라이언트가 없으면 트래픽이 발생하지 않습니다 [Y/n] "),
+          stderr);
+    fflush(stderr);
+    if (!fgets(answer, sizeof answer, stdin))
+        return fputc('\n', stderr), false;
+    size_t blanks = strspn(answer, " \t");
+    return answer[blanks] != 'n' && answer[blanks] != 'N';
+}
+
+void import_client_as(struct import *import, const char *name, const char *machine,
+                      const char *words)
+{
+    if (import->clients++ == 0) {
+        if (!import->with_client && can_ask(import))
+            import->with_client = person_wants(import);
+        if (!import->with_client)
+            fputs(tr(import->language, "# To send traffic, uncomment these lines:\n",
+                     "# 트래픽을 보내려면 아래 주석을 해제하세요.\n"),
+                  import->world);
+    }
+    const char *mark = import->with_client ? "" : "#   ";
+    fprintf(import->world, "%smachine %s\n%sadd client %s on %s %s\n", mark, machine, mark, name,
+            machine, words);
+    if (!strstr(words, "op=http"))
+        return;
+    /* With the defaults, slow responses would fail in the client and not in the system. */
+    fprintf(import->world, "%sset %s connections=2000%s\n", mark, name,
+            import->project ? " timeout=5s" : "");
+    if (import->clients == 1)
+        import_assume_setting(
+            import, "rate",
+            tr(import->language,
+               "rate=200/s: users send 200 requests a second and wait %d s for a response.",
+               "rate=200/s: 사용자는 초당 200건을 요청하고 응답을 %d초까지 기다립니다."),
+            import->project ? 5 : 1);
+}
+
+void import_client(struct import *import, const char *target)
+{
+    char words[512];
+    snprintf(words, sizeof words, "%s op=set rate=1000/s", target);
+    import_client_as(import, "orders", "app-1", words);
+}

@@ -1,0 +1,244 @@
+/*
+ * ${VARIABLE:-otherwise} in a compose file, and the .env files that set variables (12-interpolation
+ * and env_file of the compose specification).
+ */
+#include "lab/import/common/expand.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/base/files/alloc.h"
+#include "lab/import/common/plan.h"
+
+#define NAME_MOST  128
+#define GROWS_MOST 4096u
+
+/* --- a list of them --------------------------------------------------------------------------- */
+
+void variables_add(struct variables *variables, const char *name, const char *value)
+{
+    variables->rows = plan_more(variables->rows, variables->count, sizeof *variables->rows);
+    variables->rows[variables->count++] =
+        (struct variable){.name = xstrdup(name), .value = xstrdup(value)};
+}
+
+static const char *row_find(const struct variables *variables, const char *name)
+{
+    const char *value = variables->outer ? row_find(variables->outer, name) : NULL;
+    for (uint32_t i = variables->count; i > 0 && !value; i--)
+        if (strcmp(variables->rows[i - 1].name, name) == 0)
+            value = variables->rows[i - 1].value;
+    return value;
+}
+
+const char *variables_find(const struct variables *variables, const char *name)
+{
+    const char *value = variables->shell ? getenv(name) : NULL;
+    if (value && variables->from_shell)
+        variables->from_shell(variables->user, name, value);
+    return value ? value : row_find(variables, name);
+}
+
+void variables_free(struct variables *variables)
+{
+    for (uint32_t i = 0; i < variables->count; i++) {
+        free(variables->rows[i].name);
+        free(variables->rows[i].value);
+    }
+    free(variables->rows);
+    *variables = (struct variables){0};
+}
+
+/* --- $NAME ------------------------------------------------------------------------------------ */
+
+struct expansion {
+    const struct variables *variables;
+    FILE *to;
+    size_t room;
+};
+
+/* A value may hold others that hold others, twice each: what it grows by has an end. */
+static void put(struct expansion *expansion, const char *text, size_t bytes)
+{
+    size_t used = bytes < expansion->room ? bytes : expansion->room;
+    fwrite(text, 1, used, expansion->to);
+    expansion->room -= used;
+}
+
+static size_t name_bytes(const char *at)
+{
+    size_t bytes = strspn(at, "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz_0123456789");
+    return at[0] >= '0' && at[0] <= '9' ? 0 : bytes;
+}
+
+/* Where the } of a ${ is; what is behind `at` may have braces of its own. */
+static const char *brace_end(const char *at)
+{
+    unsigned open = 1;
+    for (; *at; at++) {
+        open += at[0] == '$' && at[1] == '{';
+        open -= at[0] == '}';
+        if (open == 0)
+            return at;
+    }
+    return NULL;
+}
+
+static void text_put(struct expansion *expansion, const char *text, size_t bytes, unsigned depth);
+
+/* NAME, NAME-otherwise, NAME:-otherwise, NAME+instead, NAME:+instead, NAME?why, NAME:?why.  False:
+ * the variable is not set. */
+static bool braces_put(struct expansion *expansion, const char *text, size_t bytes, unsigned depth)
+{
+    char name[NAME_MOST];
+    size_t named = name_bytes(text), used = named < sizeof name ? named : sizeof name - 1;
+    memcpy(name, text, used);
+    name[used] = 0;
+    const char *value = variables_find(expansion->variables, name), *sign = text + named;
+    bool empty_counts = sign < text + bytes && *sign == ':';
+    sign += empty_counts;
+    bool is_set = value && (!empty_counts || value[0]);
+    size_t rest = sign < text + bytes ? (size_t)(text + bytes - sign) - 1 : 0;
+    char kind = 0;
+    if (sign < text + bytes)
+        kind = *sign;
+    if (kind == '?' && !is_set && expansion->variables->missing)
+        expansion->variables->missing(expansion->variables->user, name);
+    if ((kind == '-' && !is_set) || (kind == '+' && is_set))
+        text_put(expansion, sign + 1, rest, depth + 1);
+    else if (kind != '+' && value)
+        put(expansion, value, strlen(value));
+    return value || kind == '-' || kind == '+';
+}
+
+static void text_put(struct expansion *expansion, const char *text, size_t bytes, unsigned depth)
+{
+    for (const char *at = text, *end = text + bytes; at < end;) {
+        const char *close = at[0] == '$' && at + 1 < end && at[1] == '{' ? brace_end(at + 2) : NULL;
+        size_t named = at[0] == '$' ? name_bytes(at + 1) : 0, taken = 0;
+        bool good = true;
+        if (close && close < end && depth < 8) {
+            good = braces_put(expansion, at + 2, (size_t)(close - at - 2), depth);
+            taken = (size_t)(close - at) + 1;
+        } else if (named > 0) {
+            good = braces_put(expansion, at + 1, named, depth);
+            taken = 1 + named;
+        }
+        if (!good && expansion->variables->keep_unknown)
+            put(expansion, at, taken);
+        at += taken;
+        if (taken > 0)
+            continue;
+        at += at[0] == '$' && at + 1 < end && at[1] == '$'; /* $$ is one */
+        put(expansion, at++, 1);
+    }
+}
+
+char *variables_expand(const struct variables *variables, const char *text)
+{
+    char *expanded;
+    size_t bytes;
+    if (!strchr(text, '$'))
+        return NULL;
+    struct expansion expansion = {variables, open_memstream(&expanded, &bytes),
+                                  strlen(text) + GROWS_MOST};
+    if (!expansion.to)
+        abort();
+    text_put(&expansion, text, strlen(text), 0);
+    if (fclose(expansion.to) != 0)
+        abort();
+    return expanded;
+}
+
+/* --- a .env file ------------------------------------------------------------------------------ */
+
+/* What a backslash and a letter mean in double quotes; 0: both stay. */
+static char escaped(char letter)
+{
+    switch (letter) {
+    case 'n':
+        return '\n';
+    case 'r':
+        return '\r';
+    case 't':
+        return '\t';
+    case '\\':
+    case '$':
+        return letter;
+    default:
+        return 0;
+    }
+}
+
+/* A value in quotes, which may go over several lines; `at` goes behind them. */
+static void quoted_read(const char **at, char *to)
+{
+    const char *from = *at + 1;
+    const char quote = **at;
+    while (*from && *from != quote) {
+        char other = 0;
+        if (*from == '\\' && from[1] == quote)
+            other = quote;
+        else if (*from == '\\' && quote == '"')
+            other = escaped(from[1]);
+        *to = *from;
+        if (other)
+            *to = other;
+        to++;
+        from += other ? 2 : 1;
+    }
+    *to = 0;
+    *at = from + (*from == quote);
+}
+
+/* To the end of the line, or to a comment behind a blank. */
+static void plain_read(const char **at, char *to)
+{
+    const char *begin = *at, *end = begin;
+    while (*end && *end != '\n' && !(*end == '#' && (end == begin || strchr(" \t", end[-1]))))
+        end++;
+    *at = end;
+    while (end > begin && strchr(" \t\r", end[-1]))
+        end--;
+    memcpy(to, begin, (size_t)(end - begin));
+    to[end - begin] = 0;
+}
+
+void variables_read(struct variables *variables, const char *text)
+{
+    char *value = xmalloc(strlen(text) + 1);
+    const char *counted = text;
+    uint32_t line = 1;
+    for (const char *at = text; *at; at += strcspn(at, "\n"), at += *at == '\n') {
+        char name[NAME_MOST];
+        for (; counted < at; counted++)
+            line += *counted == '\n';
+        at += strspn(at, " \t\r");
+        at += strncmp(at, "export ", 7) == 0 ? 7 : 0;
+        at += strspn(at, " \t");
+        size_t bytes = name_bytes(at);
+        /* Compose also passes on names such as spring.datasource.hikari.maximum-pool-size. */
+        while (bytes > 0 && at[bytes] &&
+               (isalnum((unsigned char)at[bytes]) || strchr("_.-[]", at[bytes])))
+            bytes++;
+        size_t blanks = strspn(at + bytes, " \t");
+        if (bytes == 0 || bytes >= sizeof name ||
+            (at[bytes + blanks] != '=' && at[bytes + blanks] != ':'))
+            continue;
+        snprintf(name, sizeof name, "%.*s", (int)bytes, at);
+        at += bytes + blanks + 1;
+        at += strspn(at, " \t");
+        bool literal = *at == '\'';
+        if (*at == '\'' || *at == '"')
+            quoted_read(&at, value);
+        else
+            plain_read(&at, value);
+        char *expanded = literal ? NULL : variables_expand(variables, value);
+        variables_add(variables, name, expanded ? expanded : value);
+        variables->rows[variables->count - 1].line = line;
+        free(expanded);
+    }
+    free(value);
+}

@@ -1,0 +1,203 @@
+/*
+ * Which kind a file is, and what all kinds do in the same way.
+ */
+#include <string.h>
+#include <strings.h>
+#include <sys/stat.h>
+#include <unistr.h>
+
+#include "lab/base/errors.h"
+#include "lab/base/files/alloc.h"
+#include "lab/base/words/printable.h"
+#include "lab/base/words/secrets.h"
+#include "lab/cli/batch.h"
+#include "lab/import/common/plan.h"
+#include "lab/import/common/project.h"
+#include "lab/session/language/text_file.h"
+
+#define LINE_MOST (1 << 20)
+
+static const struct import_kind kinds[] = {
+#define KIND(name, function) {name, function##_is, function##_import},
+#include "lab/import/common/kinds.def"
+};
+enum { KINDS = sizeof kinds / sizeof kinds[0] };
+
+const struct import_kind *import_kind_of(const struct import *import, const char *as)
+{
+    for (size_t i = 0; i < KINDS; i++)
+        if (as ? strcmp(kinds[i].name, as) == 0 : kinds[i].is(import))
+            return &kinds[i];
+    return NULL;
+}
+
+void import_kinds_add(struct text *text)
+{
+    for (size_t i = 0; kinds[i].name[0]; i++)
+        text_printf(text, "%s%s", i > 0 ? "|" : "", kinds[i].name);
+}
+
+void import_wrong(struct import *import, uint32_t line, uint32_t column, const struct error *error)
+{
+    struct error placed = *error;
+    placed.line = line;
+    placed.column = column;
+    if (import_has(error->arguments[0], "pas|pwd|secret|token|auth") && error->id != ERROR_NO_FILE)
+        name_without_value_append(&TEXT_CLEARED(placed.arguments[0]), error->arguments[0]);
+    batch_error(import->file, NULL, &placed, import->language);
+    import->wrong++;
+}
+
+void import_refuse(struct import *import, uint32_t line, const struct error_code *id,
+                   const char *what)
+{
+    struct error error;
+    error_set(&error, id, 0, what);
+    import_wrong(import, line, 1, &error);
+}
+
+void import_empty(struct import *import, const char *example)
+{
+    import_refuse(import, 1, ERROR_IMPORT_EMPTY, example);
+}
+
+static void remark_add(struct import *import, enum remark_type type, uint32_t line,
+                       const char *name, const char *reason)
+{
+    struct remarks *remarks = &import->facts.remarks[type];
+    char shown[2048];
+    name_without_value_append(&TEXT_CLEARED(shown), name);
+    remarks->rows = plan_more(remarks->rows, remarks->count, sizeof *remarks->rows);
+    remarks->rows[remarks->count++] = (struct remark){.file = make_printable(xstrdup(import->file)),
+                                                      .name = make_printable(xstrdup(shown)),
+                                                      .reason = make_printable(xstrdup(reason)),
+                                                      .line = line};
+}
+
+void import_left(struct import *import, uint32_t line, const char *name, const char *reason)
+{
+    remark_add(import, REMARK_LEFT_OUT, line, name, reason);
+}
+
+void import_changed(struct import *import, uint32_t line, const char *name, const char *reason)
+{
+    remark_add(import, REMARK_CHANGED, line, name, reason);
+}
+
+/* --- texts ------------------------------------------------------------------------------------ */
+
+bool import_is_file(struct import *import, const char *path)
+{
+    struct stat status;
+    return stat(path, &status) == 0 && S_ISREG(status.st_mode) &&
+           !import_skips_link(import, path) &&
+           (!import->project || path_is_below(import->project->root, path));
+}
+
+static bool text_wrong(struct import *import, const struct error_code *id, uint32_t line,
+                       uint32_t column, const char *limit)
+{
+    struct error error;
+    error_set(&error, id, 0, limit);
+    import_wrong(import, line, column, &error);
+    return false;
+}
+
+bool import_text_good(struct import *import, char *text, size_t bytes)
+{
+    bool foreign = u8_check((const uint8_t *)text, bytes) != NULL;
+    const char *begin = text;
+    uint32_t line = 1;
+    for (char *at = text; at < text + bytes; at++) {
+        if (*at == '\n') {
+            begin = at + 1;
+            line++;
+        }
+        if (*at == 0)
+            return text_wrong(import, ERROR_ZERO_BYTE, line, (uint32_t)(at - begin) + 1, NULL);
+        if (at - begin == LINE_MOST)
+            return text_wrong(import, ERROR_LINE_HUGE, line, 1, "1 MiB");
+        if (foreign && (unsigned char)*at >= 0x80)
+            *at = '?';
+    }
+    return true;
+}
+
+const char *import_line(const char **at, size_t *bytes)
+{
+    const char *line = *at;
+    if (*line == 0)
+        return NULL;
+    *bytes = strcspn(line, "\n");
+    *at = line + *bytes + (line[*bytes] != 0);
+    *bytes -= *bytes > 0 && line[*bytes - 1] == '\r';
+    return line;
+}
+
+uint32_t import_line_number(const char *text, const char *at)
+{
+    uint32_t line = 1;
+    for (; text < at; text++)
+        line += *text == '\n';
+    return line;
+}
+
+static bool is_letter(char c)
+{
+    return (c | 32) >= 'a' && (c | 32) <= 'z';
+}
+
+static bool has(const char *text, const char *words, bool whole)
+{
+    while (*words) {
+        size_t bytes = strcspn(words, "|");
+        for (const char *at = text; *at; at++)
+            if (strncasecmp(at, words, bytes) == 0 &&
+                (!whole || ((at == text || !is_letter(at[-1])) && !is_letter(at[bytes]))))
+                return true;
+        words += bytes + (words[bytes] != 0);
+    }
+    return false;
+}
+
+bool import_has(const char *text, const char *words)
+{
+    return has(text, words, false);
+}
+
+bool import_has_word(const char *text, const char *words)
+{
+    return has(text, words, true);
+}
+
+bool import_placeholder(const char *word, char initial[64])
+{
+    const char *minus = strchr(word, '-'), *end = strchr(word, '}');
+    bool variable = word[0] == '$' && (word[1] == '{' || word[1] == '_' || (word[1] | 32) >= 'a');
+    initial[0] = 0;
+    if (variable && word[1] == '{' && minus && end > minus)
+        snprintf(initial, 64, "%.*s", (int)(end - minus - 1), minus + 1);
+    return variable || strncmp(word, "{{", 2) == 0;
+}
+
+void import_name(char name[32], const char *from, const char *otherwise, unsigned number)
+{
+    char digits[12] = "";
+    size_t used = 0;
+    if (number > 1)
+        snprintf(digits, sizeof digits, "-%u", number);
+    for (; *from && used + strlen(digits) < 31; from++) {
+        char c = *from;
+        if (c >= 'A' && c <= 'Z')
+            c = (char)(c - 'A' + 'a');
+        bool letter = c >= 'a' && c <= 'z', digit = c >= '0' && c <= '9';
+        if (letter || (digit && used > 0))
+            name[used++] = c;
+        else if (used > 0 && name[used - 1] != '-')
+            name[used++] = '-';
+    }
+    while (used > 0 && name[used - 1] == '-')
+        used--;
+    name[used] = 0;
+    snprintf(name + used, 32 - used, "%s%s", used > 0 ? "" : otherwise, digits);
+}

@@ -1,0 +1,148 @@
+/*
+ * Names that all differ, and lines that are left out.
+ */
+#include "lab/import/common/plan.h"
+#include "lab/base/files/alloc.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+struct note {
+    uint32_t file, line, order; /* the file's place in plan->files */
+    char *name, *reason;
+};
+
+struct plan {
+    struct import *import;
+    char (*names)[PLAN_NAME];
+    struct note *notes;
+    char **files;
+    uint32_t name_count, note_count, file_count;
+};
+
+void *plan_more(void *array, uint32_t count, size_t bytes)
+{
+    bool full = (count & (count - 1)) == 0; /* it grows at each power of two */
+    size_t room = count == 0 ? 1 : (size_t)count * 2;
+    void *more = full ? realloc(array, room * bytes) : array;
+    if (!more)
+        abort();
+    memset((char *)more + count * bytes, 0, bytes);
+    return more;
+}
+
+/* Of the file that is read now; the first one comes first. */
+static uint32_t file_place(struct plan *plan)
+{
+    const char *file = plan->import->file;
+    for (uint32_t i = 0; i < plan->file_count; i++)
+        if (strcmp(plan->files[i], file) == 0)
+            return i;
+    plan->files = plan_more(plan->files, plan->file_count, sizeof *plan->files);
+    plan->files[plan->file_count] = xstrdup(file);
+    return plan->file_count++;
+}
+
+struct plan *plan_open(struct import *import)
+{
+    struct plan *plan = xcalloc(1, sizeof *plan);
+    plan->import = import;
+    file_place(plan);
+    return plan;
+}
+
+static int by_line(const void *a, const void *b)
+{
+    const struct note *one = a, *other = b;
+    if (one->file != other->file)
+        return one->file < other->file ? -1 : 1;
+    if (one->line != other->line)
+        return one->line < other->line ? -1 : 1;
+    return one->order < other->order ? -1 : one->order > other->order;
+}
+
+/* Was the same said of this line before? */
+static bool is_again(const struct note *notes, uint32_t i)
+{
+    for (uint32_t before = i; before > 0 && notes[before - 1].line == notes[i].line &&
+                              notes[before - 1].file == notes[i].file;
+         before--)
+        if (strcmp(notes[before - 1].name, notes[i].name) == 0 &&
+            strcmp(notes[before - 1].reason, notes[i].reason) == 0)
+            return true;
+    return false;
+}
+
+void plan_close(struct plan *plan)
+{
+    struct note *notes = plan->notes;
+    if (plan->note_count > 0)
+        qsort(notes, plan->note_count, sizeof *notes, by_line);
+    const char *file = plan->import->file;
+    for (uint32_t i = 0; i < plan->note_count; i++) {
+        plan->import->file = plan->files[notes[i].file];
+        if (!is_again(notes, i))
+            import_left(plan->import, notes[i].line, notes[i].name, notes[i].reason);
+    }
+    plan->import->file = file;
+    for (uint32_t i = 0; i < plan->note_count; i++) {
+        free(notes[i].name);
+        free(notes[i].reason);
+    }
+    for (uint32_t i = 0; i < plan->file_count; i++)
+        free(plan->files[i]);
+    free(plan->files);
+    free(notes);
+    free(plan->names);
+    free(plan);
+}
+
+static bool is_taken(const struct plan *plan, const char *name)
+{
+    if (strcmp(name, "world") == 0 || strcmp(name, "network") == 0 || strcmp(name, "all") == 0)
+        return true; /* the lab's own */
+    for (uint32_t i = 0; i < plan->name_count; i++)
+        if (strcmp(plan->names[i], name) == 0)
+            return true;
+    return false;
+}
+
+void plan_name(struct plan *plan, char name[PLAN_NAME], const char *from, const char *otherwise)
+{
+    unsigned number = 1;
+    do
+        import_name(name, from, otherwise, number++);
+    while (is_taken(plan, name));
+    plan->names = plan_more(plan->names, plan->name_count, sizeof *plan->names);
+    memcpy(plan->names[plan->name_count++], name, PLAN_NAME);
+}
+
+uint32_t plan_names(const struct plan *plan)
+{
+    return plan->name_count;
+}
+
+void plan_names_back(struct plan *plan, uint32_t count)
+{
+    plan->name_count = count;
+}
+
+void plan_left(struct plan *plan, uint32_t line, const char *name, const char *reason)
+{
+    plan->notes = plan_more(plan->notes, plan->note_count, sizeof *plan->notes);
+    plan->notes[plan->note_count] =
+        (struct note){file_place(plan), line, plan->note_count, xstrdup(name), xstrdup(reason)};
+    plan->note_count++;
+}
+
+void plan_say(struct plan *plan, uint32_t line, const char *name, const char *en, const char *ko)
+{
+    plan_left(plan, line, name, tr(plan->import->language, en, ko));
+}
+
+void plan_put(FILE *to, const char *name, uint64_t number, enum unit unit)
+{
+    char words[40] = "";
+    value_add_exact(&TEXT(words), number, unit, NULL);
+    fprintf(to, " %s=%s", name, words);
+}

@@ -1,0 +1,489 @@
+/*
+ * libyaml's events become a tree.
+ *
+ * An alias is a value of its own that leads to what it names, so a file of a few lines may stand
+ * for billions of values: what it stands for is counted as it is read.
+ */
+#include "lab/import/common/yaml.h"
+
+#include <search.h>
+#include <stdlib.h>
+#include <string.h>
+#include <yaml.h>
+
+#include "lab/base/errors.h"
+#include "lab/base/files/alloc.h"
+#include "lab/import/common/plan.h"
+#include "lab/import/common/quotes.h"
+#include "lab/import/common/yaml_mistakes.h"
+
+#define DEEPEST     64u    /* lists and maps in one another */
+#define VALUES_MOST 50000u /* with each alias written out */
+#define MERGES_MOST 16u    /* a map that merges one that merges one ... */
+
+struct yaml_node {
+    char *text; /* NULL: a list, a map, or an alias */
+    char *key;  /* of a map's value */
+    bool is_map;
+    enum yaml_merge merge;
+    uint32_t line, column;
+    uint32_t alias; /* the value that it stands for; 0: it is none */
+    uint32_t first, next;
+    uint32_t count; /* of values in it, itself too */
+};
+
+struct anchor {
+    char *name;
+    uint32_t value;
+};
+
+struct yaml {
+    struct import *import;
+    struct yaml_node *values; /* from 1 on */
+    struct anchor *anchors;
+    uint32_t value_count, anchor_count;
+    uint32_t total;
+    bool has_alias;
+};
+
+/* --- building -----------------------------------------------------------------------------------
+ */
+
+struct level {
+    uint32_t value, last;  /* the list or map, and what was put into it last */
+    char *key;             /* of a map: that waits for its value */
+    uint32_t line, column; /* of the key */
+    void *keys;            /* A search tree of the map's keys, which it does not own. */
+};
+
+struct builder {
+    struct yaml *yaml;
+    const char *text;
+    struct level levels[DEEPEST + 1];
+    uint32_t depth;
+    uint32_t quotes_line; /* The first line with typographic quotes around a value, or 0. */
+};
+
+/* Reports the mistake that has caused the error instead, if there is one. */
+static bool refuse_at(const struct builder *builder, uint32_t line, uint32_t column,
+                      const struct error *error)
+{
+    struct error cause;
+    if (yaml_mistake_find(builder->text, line, &cause))
+        import_wrong(builder->yaml->import, cause.line, cause.column, &cause);
+    else
+        import_wrong(builder->yaml->import, line, column, error);
+    return false;
+}
+
+static bool refuse(const struct builder *builder, const yaml_event_t *event,
+                   const struct error_code *id, const char *what)
+{
+    struct error error;
+    error_set(&error, id, 0, what);
+    return refuse_at(builder, (uint32_t)event->start_mark.line + 1,
+                     (uint32_t)event->start_mark.column + 1, &error);
+}
+
+static bool refuse_number(const struct builder *builder, const yaml_event_t *event,
+                          const struct error_code *id, uint32_t most)
+{
+    char number[12];
+    text_add_u64(&TEXT(number), most);
+    return refuse(builder, event, id, number);
+}
+
+static enum yaml_merge merge_of(const yaml_event_t *event)
+{
+    const yaml_char_t *tag =
+        event->type == YAML_SCALAR_EVENT           ? event->data.scalar.tag
+        : event->type == YAML_MAPPING_START_EVENT  ? event->data.mapping_start.tag
+        : event->type == YAML_SEQUENCE_START_EVENT ? event->data.sequence_start.tag
+                                                   : NULL;
+    if (tag && strcmp((const char *)tag, "!reset") == 0)
+        return YAML_RESETS;
+    return tag && strcmp((const char *)tag, "!override") == 0 ? YAML_OVERRIDES : YAML_MERGES;
+}
+
+/* Puts a new value where the builder stands; of a map its first word is a key. */
+static uint32_t value_add(struct builder *builder, const yaml_event_t *event)
+{
+    struct yaml *yaml = builder->yaml;
+    struct level *level = &builder->levels[builder->depth];
+    yaml->values = plan_more(yaml->values, yaml->value_count + 1, sizeof *yaml->values);
+    uint32_t id = ++yaml->value_count;
+    struct yaml_node *value = &yaml->values[id];
+    *value = (struct yaml_node){.line = (uint32_t)event->start_mark.line + 1,
+                                .column = (uint32_t)event->start_mark.column + 1,
+                                .merge = merge_of(event),
+                                .count = 1};
+    if (builder->depth == 0 && level->last)
+        yaml->values[level->last].next = id;
+    if (builder->depth == 0)
+        return level->last = id;
+    if (level->key) {
+        value->key = level->key;
+        value->line = level->line;
+        value->column = level->column;
+        level->key = NULL;
+    }
+    if (level->last)
+        yaml->values[level->last].next = id;
+    else
+        yaml->values[level->value].first = id;
+    level->last = id;
+    return id;
+}
+
+static void anchor_add(struct yaml *yaml, const yaml_char_t *name, uint32_t value)
+{
+    if (!name)
+        return;
+    yaml->anchors = plan_more(yaml->anchors, yaml->anchor_count, sizeof *yaml->anchors);
+    yaml->anchors[yaml->anchor_count++] = (struct anchor){xstrdup((const char *)name), value};
+}
+
+static void anchors_forget(struct yaml *yaml)
+{
+    for (uint32_t i = 0; i < yaml->anchor_count; i++)
+        free(yaml->anchors[i].name);
+    free(yaml->anchors);
+    yaml->anchors = NULL;
+    yaml->anchor_count = 0;
+}
+
+static bool is_open(const struct builder *builder, uint32_t value)
+{
+    for (uint32_t i = 1; i <= builder->depth; i++)
+        if (builder->levels[i].value == value)
+            return true;
+    return false;
+}
+
+static bool alias_take(struct builder *builder, const yaml_event_t *event)
+{
+    struct yaml *yaml = builder->yaml;
+    const char *name = (const char *)event->data.alias.anchor;
+    uint32_t named = 0;
+    for (uint32_t i = yaml->anchor_count; i > 0 && !named; i--)
+        if (strcmp(yaml->anchors[i - 1].name, name) == 0)
+            named = yaml->anchors[i - 1].value;
+    const struct level *level = &builder->levels[builder->depth];
+    /* An unquoted password that starts with `*` looks like an alias. */
+    bool is_secret = level->key && import_has(level->key, "pass|pwd|secret|token|key");
+    if (!named)
+        return refuse(builder, event, ERROR_YAML_ANCHOR, is_secret ? "..." : name);
+    if (builder->depth > 0 && yaml->values[level->value].is_map && !level->key)
+        return refuse(builder, event, ERROR_YAML_KEY, NULL);
+    if (is_open(builder, named))
+        return refuse(builder, event, ERROR_YAML_ITSELF, name);
+    uint32_t id = value_add(builder, event);
+    yaml->values[id].alias = yaml->values[named].alias ? yaml->values[named].alias : named;
+    yaml->values[id].count = yaml->values[named].count;
+    yaml->has_alias = true;
+    yaml->total += yaml->values[named].count;
+    return true;
+}
+
+static int by_text(const void *a, const void *b)
+{
+    return strcmp(a, b);
+}
+
+static void keys_forget(struct level *level)
+{
+    while (level->keys)
+        tdelete(*(void **)level->keys, &level->keys, by_text);
+}
+
+/* A review goes on, because the other manifests are still worth reading. */
+static bool duplicate_tolerate(const struct builder *builder, const yaml_event_t *event)
+{
+    struct import *import = builder->yaml->import;
+    if (!import->one_host || !strstr(builder->text, "apiVersion:"))
+        return false;
+    import_note(import,
+                tr(import->language, "%s:%u: this key is a duplicate, and only the first was read.",
+                   "%s:%u: 중복된 키여서 첫 번째 것만 읽었습니다."),
+                import_short_path(import, import->file), (unsigned)event->start_mark.line + 1);
+    return true;
+}
+
+static bool scalar_take(struct builder *builder, const yaml_event_t *event)
+{
+    struct level *level = &builder->levels[builder->depth];
+    char *text = (char *)event->data.scalar.value;
+    bool plain = event->data.scalar.style == YAML_PLAIN_SCALAR_STYLE;
+    if (plain && typographic_quotes_strip(text)) {
+        plain = false;
+        if (builder->quotes_line == 0)
+            builder->quotes_line = (uint32_t)event->start_mark.line + 1;
+    }
+    if (builder->depth > 0 && builder->yaml->values[level->value].is_map && !level->key) {
+        if (strcmp(text, "<<") != 0 && tfind(text, &level->keys, by_text) &&
+            !duplicate_tolerate(builder, event))
+            return refuse(builder, event, ERROR_YAML_TWICE, text);
+        level->key = xstrdup(text);
+        or_abort(tsearch(level->key, &level->keys, by_text));
+        level->line = (uint32_t)event->start_mark.line + 1;
+        level->column = (uint32_t)event->start_mark.column + 1;
+        return true;
+    }
+    uint32_t id = value_add(builder, event);
+    if (!plain || (strcmp(text, "~") != 0 && strcmp(text, "null") != 0 && text[0]))
+        builder->yaml->values[id].text = xstrdup(text);
+    anchor_add(builder->yaml, event->data.scalar.anchor, id);
+    return true;
+}
+
+static bool level_begin(struct builder *builder, const yaml_event_t *event, bool is_map,
+                        const yaml_char_t *anchor)
+{
+    struct level *level = &builder->levels[builder->depth];
+    if (builder->depth == DEEPEST)
+        return refuse_number(builder, event, ERROR_YAML_DEEP, DEEPEST);
+    if (builder->depth > 0 && builder->yaml->values[level->value].is_map && !level->key)
+        return refuse(builder, event, ERROR_YAML_KEY, NULL);
+    uint32_t id = value_add(builder, event);
+    builder->yaml->values[id].is_map = is_map;
+    builder->levels[++builder->depth] = (struct level){.value = id};
+    anchor_add(builder->yaml, anchor, id);
+    return true;
+}
+
+static void level_end(struct builder *builder)
+{
+    struct yaml_node *values = builder->yaml->values;
+    keys_forget(&builder->levels[builder->depth]);
+    uint32_t id = builder->levels[builder->depth--].value;
+    for (uint32_t i = values[id].first; i; i = values[i].next)
+        values[id].count += values[i].count;
+}
+
+/* False: it was refused.  *end: the text is over. */
+static bool event_take(struct builder *builder, const yaml_event_t *event, bool *end)
+{
+    if (++builder->yaml->total > VALUES_MOST)
+        return refuse_number(builder, event,
+                             builder->yaml->has_alias ? ERROR_YAML_LARGE : ERROR_IMPORT_MANY,
+                             VALUES_MOST);
+    switch (event->type) {
+    case YAML_SCALAR_EVENT:
+        return scalar_take(builder, event);
+    case YAML_ALIAS_EVENT:
+        return alias_take(builder, event);
+    case YAML_SEQUENCE_START_EVENT:
+        return level_begin(builder, event, false, event->data.sequence_start.anchor);
+    case YAML_MAPPING_START_EVENT:
+        return level_begin(builder, event, true, event->data.mapping_start.anchor);
+    case YAML_SEQUENCE_END_EVENT:
+    case YAML_MAPPING_END_EVENT:
+        level_end(builder);
+        return true;
+    case YAML_DOCUMENT_END_EVENT:
+        anchors_forget(builder->yaml); /* Each document has its own. */
+        return true;
+    case YAML_STREAM_END_EVENT:
+        *end = true;
+        return true;
+    default:
+        return true;
+    }
+}
+
+/* libyaml says what is wrong in English only. */
+static bool refuse_text(const struct builder *builder, const yaml_parser_t *parser,
+                        const char *text)
+{
+    struct error error;
+    uint32_t line = (uint32_t)parser->problem_mark.line + 1;
+    uint32_t column = (uint32_t)parser->problem_mark.column + 1;
+    if (parser->error == YAML_READER_ERROR) { /* it has no mark, only the byte */
+        line = column = 1;
+        for (size_t i = 0; i < parser->problem_offset && text[i]; i++) {
+            line += text[i] == '\n';
+            column = text[i] == '\n' ? 1 : column + (((unsigned char)text[i + 1] & 0xC0) != 0x80);
+        }
+    }
+    error_set(&error, ERROR_YAML, 0, parser->problem ? parser->problem : "");
+    return refuse_at(builder, line, column, &error);
+}
+
+static bool document_read(struct builder *builder, const char *text)
+{
+    yaml_parser_t parser;
+    bool good = true, end = false;
+    if (!yaml_parser_initialize(&parser))
+        abort();
+    yaml_parser_set_encoding(&parser, YAML_UTF8_ENCODING);
+    yaml_parser_set_input_string(&parser, (const unsigned char *)text, strlen(text));
+    while (good && !end) {
+        yaml_event_t event;
+        if (!yaml_parser_parse(&parser, &event)) {
+            good = refuse_text(builder, &parser, text);
+            break;
+        }
+        good = event_take(builder, &event, &end);
+        yaml_event_delete(&event);
+    }
+    yaml_parser_delete(&parser);
+    for (uint32_t i = 0; i <= builder->depth; i++) {
+        keys_forget(&builder->levels[i]);
+        free(builder->levels[i].key); /* one that waits for its value */
+    }
+    return good;
+}
+
+struct yaml *yaml_open(struct import *import, const char *text)
+{
+    struct yaml *yaml = xcalloc(1, sizeof *yaml);
+    yaml_value root;
+    yaml->import = import;
+    yaml->values = plan_more(NULL, 0, sizeof *yaml->values);
+    if (yaml_add(yaml, text, &root))
+        return yaml;
+    yaml_close(yaml);
+    return NULL;
+}
+
+bool yaml_add(struct yaml *yaml, const char *text, yaml_value *root)
+{
+    struct builder builder = {.yaml = yaml, .text = text};
+    uint32_t before = yaml->value_count;
+
+    bool good = document_read(&builder, text);
+    struct error mistake;
+    if (good && yaml_mistake_find(text, 0, &mistake)) { /* It parses, but not as it was meant. */
+        struct import *import = yaml->import;
+        char sentence[256];
+        error_add(&TEXT_CLEARED(sentence), &mistake, import->language);
+        import_note(import, "%s:%u: %s", import_short_path(import, import->file), mistake.line,
+                    sentence);
+    }
+    if (good && builder.quotes_line != 0)
+        typographic_quotes_note(yaml->import,
+                                (struct source_line){yaml->import->file, builder.quotes_line});
+    *root = good && yaml->value_count > before ? before + 1 : 0;
+    return good;
+}
+
+void yaml_close(struct yaml *yaml)
+{
+    for (uint32_t i = 1; i <= yaml->value_count; i++) {
+        free(yaml->values[i].text);
+        free(yaml->values[i].key);
+    }
+    anchors_forget(yaml);
+    free(yaml->values);
+    free(yaml);
+}
+
+/* --- reading ------------------------------------------------------------------------------------
+ */
+
+static const struct yaml_node *value_of(const struct yaml *yaml, yaml_value value)
+{
+    const struct yaml_node *one = &yaml->values[value];
+    return one->alias ? &yaml->values[one->alias] : one;
+}
+
+yaml_value yaml_root(const struct yaml *yaml)
+{
+    return yaml->value_count > 0 ? 1 : 0;
+}
+
+static yaml_value find(const struct yaml *yaml, yaml_value map, const char *key, unsigned merges)
+{
+    if (!yaml_is_map(yaml, map))
+        return 0;
+    for (yaml_value i = value_of(yaml, map)->first; i; i = yaml->values[i].next)
+        if (strcmp(yaml->values[i].key, key) == 0)
+            return i;
+    for (yaml_value i = value_of(yaml, map)->first; i && merges < MERGES_MOST;
+         i = yaml->values[i].next) {
+        if (strcmp(yaml->values[i].key, "<<") != 0)
+            continue;
+        yaml_value found = find(yaml, i, key, merges + 1);
+        bool list = yaml_is_list(yaml, i);
+        for (yaml_value j = list ? yaml_first(yaml, i) : 0; j && !found; j = yaml_next(yaml, j))
+            found = find(yaml, j, key, merges + 1);
+        if (found)
+            return found;
+    }
+    return 0;
+}
+
+yaml_value yaml_at(const struct yaml *yaml, yaml_value map, const char *key)
+{
+    return find(yaml, map, key, 0);
+}
+
+yaml_value yaml_path(const struct yaml *yaml, yaml_value map, const char *path)
+{
+    for (size_t bytes; *path && map; path += bytes + (path[bytes] != 0)) {
+        char key[64];
+        bytes = strcspn(path, ".");
+        snprintf(key, sizeof key, "%.*s", (int)bytes, path);
+        map = yaml_at(yaml, map, key);
+    }
+    return map;
+}
+
+const char *yaml_text(const struct yaml *yaml, yaml_value value)
+{
+    return value_of(yaml, value)->text;
+}
+
+bool yaml_is_map(const struct yaml *yaml, yaml_value value)
+{
+    return value_of(yaml, value)->is_map;
+}
+
+enum yaml_merge yaml_merge_of(const struct yaml *yaml, yaml_value value)
+{
+    return value_of(yaml, value)->merge;
+}
+
+bool yaml_is_list(const struct yaml *yaml, yaml_value value)
+{
+    const struct yaml_node *one = value_of(yaml, value);
+    return value && !one->is_map && one->first;
+}
+
+yaml_value yaml_first(const struct yaml *yaml, yaml_value parent)
+{
+    return value_of(yaml, parent)->first;
+}
+
+yaml_value yaml_next(const struct yaml *yaml, yaml_value item)
+{
+    return yaml->values[item].next;
+}
+
+const char *yaml_key(const struct yaml *yaml, yaml_value item)
+{
+    return yaml->values[item].key;
+}
+
+uint32_t yaml_line(const struct yaml *yaml, yaml_value value)
+{
+    return yaml->values[value].line;
+}
+
+uint32_t yaml_column(const struct yaml *yaml, yaml_value value)
+{
+    return yaml->values[value].column;
+}
+
+void yaml_change(struct yaml *yaml, yaml_value first,
+                 char *(*change)(void *user, const char *text, uint32_t line), void *user)
+{
+    for (uint32_t i = first; i > 0 && i <= yaml->value_count; i++) {
+        struct yaml_node *value = &yaml->values[i];
+        char *other = value->text ? change(user, value->text, value->line) : NULL;
+        if (!other)
+            continue;
+        free(value->text);
+        value->text = other;
+    }
+}

@@ -1,0 +1,224 @@
+/*
+ * postgresql.conf, my.cnf and pgbouncer.ini: their settings, and the world that one of them makes
+ * alone.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/import/common/given.h"
+
+#define STANDBYS_MOST 8u
+
+static const char host_letters[] =
+    "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_.-";
+
+void database_host_read(const char *text, char host[128])
+{
+    static const char *const keys[] = {"host=", "HOST=", "HOST =", "--host ", " -h"};
+    const char *first = NULL;
+    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
+        const char *at = strstr(text, keys[i]);
+        if (at && (!first || at < first))
+            first = at + strlen(keys[i]);
+    }
+    first = first ? first + strspn(first, " '\"\\") : "";
+    snprintf(host, 128, "%.*s", (int)strspn(first, host_letters), first);
+}
+
+const char *database_standbys(char *words, char count[32])
+{
+    char *open = strchr(words, '(');
+    unsigned long number = open ? strtoul(words + strcspn(words, "0123456789"), NULL, 10) : 0;
+    count[0] = 0;
+    if (open) {
+        *open = 0;
+        snprintf(count, 32, "%s %lu ", import_has_word(words, "any") ? "ANY" : "FIRST",
+                 number > 0 && number <= STANDBYS_MOST ? number : 1);
+    }
+    char *names = open ? open + 1 : words;
+    for (char *at = names; *at; at++)
+        if (*at == ')' || *at == '"')
+            *at = ' ';
+    return names;
+}
+
+/* A name alone turns a switch on, skip- turns it off; log-bin may have the name of a file. */
+static void mysql_take(struct given *given, uint32_t line, const char *name, const char *value)
+{
+    name += strncmp(name, "loose", 5) == 0 && name[5] ? 6 : 0;
+    bool skips = strncmp(name, "skip", 4) == 0 && name[4],
+         disables = strncmp(name, "disable", 7) == 0 && name[7];
+    if ((skips || disables) && given_try(given, name + (skips ? 5 : 8), "off"))
+        return;
+    given_take(given, line, name, !value[0] || text_same_key(name, "log_bin") ? "on" : value);
+}
+
+void database_take(struct given *given, uint32_t line, const char *written, const char *value)
+{
+    char name[256]; /* A quoted option may contain its value after a space. */
+    text_add_bytes(&TEXT_CLEARED(name), written, strcspn(written, " \t"));
+    if (text_same_key(name, given->kind == KIND_POSTGRES ? "data_directory" : "datadir"))
+        text_add(&TEXT_CLEARED(given->data_directory), value);
+    if (name[0] == '!' || strncmp(name, "include", 7) == 0)
+        plan_say(given->plan, line, name, "includes are not followed; import that file separately",
+                 "include는 읽지 않습니다. 해당 파일을 따로 가져오세요");
+    else if (given->kind != KIND_POSTGRES)
+        mysql_take(given, line, name, value);
+    else if (text_same_key(name, "primary_conninfo"))
+        database_host_read(value, given->primary);
+    else if (text_same_key(name, "synchronous_standby_names"))
+        snprintf(given->standbys, sizeof given->standbys, "%s", value);
+    else if (text_same_key(name, "archive_mode") && !import_has_word(value, "off"))
+        plan_say(given->plan, line, name,
+                 "archiving needs a target host: archive_mode=on archive_to=MACHINE",
+                 "아카이브를 저장할 호스트가 필요합니다: archive_mode=on archive_to=MACHINE");
+    else
+        given_take(given, line, name, value);
+}
+
+void database_text_take(struct given *given, const char *text)
+{
+    const char *sections = given->kind == KIND_POSTGRES ? NULL
+                           : given->kind == KIND_MYSQL  ? "mysqld|server"
+                                                        : "mysqld|server|mariadb|mariadbd";
+    given_lines(given, text, sections, database_take);
+}
+
+static void bouncer_line_take(struct given *given, uint32_t line, const char *name,
+                              const char *value)
+{
+    if (strstr(value, "host=") && !given->primary[0])
+        database_host_read(value, given->primary);
+    else
+        given_take(given, line, name, value);
+}
+
+void bouncer_text_take(struct given *given, const char *text)
+{
+    given_lines(given, text, "pgbouncer|databases", bouncer_line_take);
+}
+
+/* --- the file alone --------------------------------------------------------------------------- */
+
+/* Does a line begin with one of the words, and go on with `sign`? */
+static bool line_begins(const struct import *import, const char *words, const char *signs)
+{
+    const char *at = import->text, *line;
+    size_t bytes;
+    while ((line = import_line(&at, &bytes)) != NULL) {
+        char word[48];
+        line += strspn(line, " \t");
+        size_t length = strcspn(line, " \t\r\n=]");
+        const char *sign = line + length + strspn(line + length, " \t");
+        snprintf(word, sizeof word, "%.*s", (int)length, line);
+        if (*sign && strchr(signs, *sign) && word[0] != '#' && import_has_word(word, words))
+            return true;
+    }
+    return false;
+}
+
+bool my_cnf_is(const struct import *import)
+{
+    return line_begins(import, "[mysqld|[mariadb|[mariadbd|[server|[client-server", "]");
+}
+
+bool postgresql_conf_is(const struct import *import)
+{
+    return line_begins(
+        import,
+        "max_connections|shared_buffers|listen_addresses|wal|fsync|synchronous|primary_conninfo|"
+        "standby|checkpoint|work_mem|statement_timeout|lock_timeout|deadlock_timeout|session_"
+        "timeout",
+        "=");
+}
+
+/* Writes its machine and the beginning of its line. */
+static void part_begin(const struct given *given, char name[PLAN_NAME], const char *like,
+                       const char *on)
+{
+    char host[PLAN_NAME + 8], machine[PLAN_NAME];
+    plan_name(given->plan, name, like, "db");
+    snprintf(host, sizeof host, "%.26s-host", name);
+    plan_name(given->plan, machine, on ? on : host, "host");
+    fprintf(given->import->world, "machine %s\nadd %s %s on %s", machine,
+            catalog[given->kind]->name, name, machine);
+}
+
+/* A commit waits for them, so the world has them. */
+static void standbys_make(struct given *given, const char *primary)
+{
+    char count[32], word[64], name[PLAN_NAME], names[STANDBYS_MOST * (PLAN_NAME + 2)];
+    struct text text = TEXT_CLEARED(names);
+    const char *list = database_standbys(given->standbys, count);
+    unsigned long wanted = count[0] ? strtoul(strchr(count, ' '), NULL, 10) : 0;
+    for (unsigned i = 0; i < STANDBYS_MOST; i++) {
+        bool named = text_list_next(&list, word, sizeof word);
+        if (!named && i >= wanted)
+            break;
+        part_begin(given, name, named && word[0] != '*' ? word : "standby", NULL);
+        fprintf(given->import->world, " replicaof=%s\n", primary);
+        text_printf(&text, "%s%s", i > 0 ? ", " : "", name);
+    }
+    if (names[0])
+        fprintf(given->import->world, "set %s synchronous_standby_names=\"%s%s%s%s\"\n", primary,
+                count, count[0] ? "(" : "", names, count[0] ? ")" : "");
+}
+
+static void alone_import(struct import *import, enum kind_id kind)
+{
+    struct given given = {.import = import, .plan = plan_open(import), .kind = kind};
+    char name[PLAN_NAME], primary[PLAN_NAME] = "", client[PLAN_NAME], machine[PLAN_NAME],
+                          words[128];
+    database_text_take(&given, import->text);
+    if (given.primary[0]) {
+        part_begin(&given, primary, "primary", NULL);
+        fputc('\n', import->world);
+    }
+    part_begin(&given, name, import->name ? import->name : "db", import->machine);
+    given_put(&given);
+    fprintf(import->world, "%s%s\n", primary[0] ? " replicaof=" : "", primary);
+    standbys_make(&given, primary[0] ? primary : name);
+    plan_name(given.plan, client, "orders", "client");
+    plan_name(given.plan, machine, "app-1", "client-host");
+    snprintf(words, sizeof words, "to=%s op=insert rate=200/s maximumPoolSize=10",
+             primary[0] ? primary : name);
+    import_client_as(import, client, machine, words);
+    plan_close(given.plan);
+    variables_free(&given.values);
+}
+
+void my_cnf_import(struct import *import)
+{
+    alone_import(import,
+                 line_begins(import, "[mariadb|[mariadbd", "]") ? KIND_MARIADB : KIND_MYSQL);
+}
+
+void postgresql_conf_import(struct import *import)
+{
+    alone_import(import, KIND_POSTGRES);
+}
+
+bool pgbouncer_ini_is(const struct import *import)
+{
+    return line_begins(import, "[pgbouncer", "]");
+}
+
+void pgbouncer_ini_import(struct import *import)
+{
+    struct given given = {.import = import, .plan = plan_open(import), .kind = KIND_PGBOUNCER};
+    struct given database = {.import = import, .plan = given.plan, .kind = KIND_POSTGRES};
+    char name[PLAN_NAME], target[PLAN_NAME], client[PLAN_NAME], machine[PLAN_NAME], words[128];
+    bouncer_text_take(&given, import->text);
+    part_begin(&database, target, "db", NULL);
+    fputc('\n', import->world);
+    part_begin(&given, name, import->name ? import->name : "pgbouncer", import->machine);
+    fprintf(import->world, " to=%s", target);
+    given_put(&given);
+    fputc('\n', import->world);
+    plan_name(given.plan, client, "orders", "client");
+    plan_name(given.plan, machine, "app-1", "client-host");
+    snprintf(words, sizeof words, "to=%s op=insert rate=200/s maximumPoolSize=10", name);
+    import_client_as(import, client, machine, words);
+    plan_close(given.plan);
+    variables_free(&given.values);
+}

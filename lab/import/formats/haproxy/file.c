@@ -1,0 +1,470 @@
+/*
+ * A haproxy.cfg, line by line: what its sections say, and what is left out.
+ */
+#include "lab/import/formats/haproxy/file.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/base/errors.h"
+#include "lab/base/words/words.h"
+#include "lab/import/formats/haproxy/words.h"
+#include "sim/engine/need.h"
+
+enum reason {
+#define REASON(id, en, ko) REASON_##id,
+#include "lab/import/formats/haproxy/haproxy.def"
+};
+
+static const struct {
+    const char *words[LANGUAGES];
+} reasons[] = {
+#define REASON(id, en, ko) {{en, ko}},
+#include "lab/import/formats/haproxy/haproxy.def"
+};
+
+static const struct {
+    const char *name;
+    enum reason reason;
+} keywords[] = {
+#define KEYWORD(name, reason) {name, REASON_##reason},
+#include "lab/import/formats/haproxy/haproxy.def"
+};
+
+/* --- for each line ---------------------------------------------------------------------------- */
+
+void haproxy_wrong(struct haproxy_reader *reader, unsigned word, const struct error *error)
+{
+    import_wrong(reader->import, reader->words->line, reader->words->words[word].column, error);
+}
+
+void haproxy_left(struct haproxy_reader *reader, const char *name, const char *en, const char *ko)
+{
+    plan_left(reader->plan, reader->words->line, name,
+              reader->import->language == LANGUAGE_KO ? ko : en);
+}
+
+/* Can the balancer have this value?  Where not, the file stands: HAProxy starts with it. */
+static bool fits(struct haproxy_reader *reader, const char *parameter, uint64_t value)
+{
+    const struct kind *kind = catalog[KIND_BALANCER];
+    const struct parameter *row = &kind->parameters[parameter_find(kind, parameter)];
+    char min[48], max[48], en[160], ko[160];
+    if (row->unit == UNIT_TEXT || (value >= row->minimum && value <= row->maximum))
+        return true;
+    value_add_exact(&TEXT(min), row->minimum, row->unit, NULL);
+    value_add_exact(&TEXT(max), row->maximum, row->unit, NULL);
+    text_printf(&TEXT(en), "the supported range is %s to %s", min, max);
+    text_printf(&TEXT(ko), "지원 범위는 %s부터 %s까지입니다", min, max);
+    haproxy_left(reader, parameter, en, ko);
+    return false;
+}
+
+void haproxy_number(struct haproxy_reader *reader, unsigned word, const char *parameter,
+                    uint64_t *number)
+{
+    struct error error;
+    uint64_t value;
+    if (!value_parse(command_word(reader->words, word), UNIT_COUNT, NULL, &value, &error))
+        haproxy_wrong(reader, word < reader->words->count ? word : word - 1, &error);
+    else if (fits(reader, parameter, value))
+        *number = value;
+}
+
+void haproxy_span(struct haproxy_reader *reader, unsigned word, const char *parameter,
+                  uint64_t *time_ns)
+{
+    struct error error;
+    uint64_t value;
+    if (!haproxy_time(command_word(reader->words, word), &value, &error))
+        haproxy_wrong(reader, word < reader->words->count ? word : word - 1, &error);
+    else if (fits(reader, parameter, value))
+        *time_ns = value;
+}
+
+static void copy(char to[HAPROXY_NAME], const char *from)
+{
+    struct text text = {to, HAPROXY_NAME, 0, false};
+    text_clear(&text);
+    text_add(&text, from);
+}
+
+/* --- keywords that a balancer has something for -------------------------------------------------
+ */
+
+static void mode_take(struct haproxy_reader *reader)
+{
+    reader->proxy->tcp = strcmp(command_word(reader->words, 1), "tcp") == 0;
+}
+
+/* The nearest policy stands for those that a balancer here does not have. */
+static void balance_take(struct haproxy_reader *reader)
+{
+    static const struct {
+        const char *name, *policy;
+    } near[] = {{"static-rr", "roundrobin"}, {"random", "roundrobin"}, {"first", "roundrobin"},
+                {"uri", "source"},           {"url_param", "source"},  {"hdr", "source"},
+                {"hash", "source"},          {"rdp-cookie", "source"}};
+    const char *word = command_word(reader->words, 1);
+    char en[160] = "not simulated; using policy=",
+         ko[160] = "시뮬레이션하지 않음. 대체 설정: policy=";
+    if (word_listed(word, "roundrobin leastconn source")) {
+        copy(reader->proxy->policy, word);
+        return;
+    }
+    for (size_t i = 0; i < sizeof near / sizeof near[0]; i++) {
+        if (strncmp(word, near[i].name, strlen(near[i].name)) != 0)
+            continue;
+        copy(reader->proxy->policy, near[i].policy);
+        strcat(en, near[i].policy);
+        strcat(ko, near[i].policy);
+        haproxy_left(reader, "balance", en, ko);
+        return;
+    }
+    struct error error;
+    error_set(&error, ERROR_NOT_A_CHOICE, 0, word, "roundrobin|leastconn|source|first|uri|random");
+    haproxy_wrong(reader, reader->words->count > 1, &error);
+}
+
+static void bind_take(struct haproxy_reader *reader)
+{
+    for (unsigned i = 2; i < reader->words->count; i++)
+        reader->proxy->tls |= strcmp(command_word(reader->words, i), "ssl") == 0;
+}
+
+static void route_take(struct haproxy_reader *reader)
+{
+    struct haproxy_proxy *proxy = reader->proxy;
+    const char *name = command_word(reader->words, 1);
+    if (strchr(name, '%') || proxy->section == SECTION_DEFAULTS) {
+        reader->file->chooses = true;
+        haproxy_left(
+            reader, "use_backend",
+            "the backend name depends on the request, so each backend gets its own load balancer",
+            "백엔드 이름이 요청에 따라 달라지므로 백엔드마다 로드 밸런서를 따로 만듭니다");
+        return;
+    }
+    proxy->routes = plan_more(proxy->routes, proxy->route_count, sizeof *proxy->routes);
+    struct haproxy_route *route = &proxy->routes[proxy->route_count++];
+    copy(route->backend, name);
+    route->line = reader->words->line;
+    route->usual = strcmp(command_word(reader->words, 0), "default_backend") == 0;
+}
+
+static void cookie_take(struct haproxy_reader *reader)
+{
+    reader->proxy->cookie = true;
+}
+
+static void maxconn_take(struct haproxy_reader *reader)
+{
+    haproxy_number(reader, 1, "maxconn", &reader->proxy->maxconn);
+}
+
+static void retries_take(struct haproxy_reader *reader)
+{
+    haproxy_number(reader, 1, "retries", &reader->proxy->retries);
+}
+
+static void disabled_take(struct haproxy_reader *reader)
+{
+    reader->proxy->disabled = strcmp(command_word(reader->words, 0), "disabled") == 0;
+}
+
+/* `option httpchk`, METHOD URI or URI alone; since 2.2 `http-check send uri /health`, too. */
+static void page_take(struct haproxy_reader *reader)
+{
+    const struct command *words = reader->words;
+    struct haproxy_proxy *proxy = reader->proxy;
+    bool option = strcmp(command_word(words, 0), "option") == 0;
+    if (option) {
+        proxy->asks = ASKS_PAGE;
+        copy(proxy->page, words->count > 3   ? command_word(words, 3)
+                          : words->count > 2 ? command_word(words, 2)
+                                             : "/");
+    }
+    for (unsigned i = 2; !option && i + 1 < words->count; i++)
+        if (strcmp(command_word(words, i), "uri") == 0)
+            copy(proxy->page, command_word(words, i + 1));
+    if (!option && strcmp(command_word(words, 1), "send") != 0)
+        haproxy_left(reader, "http-check", reasons[REASON_CHECK].words[0],
+                     reasons[REASON_CHECK].words[1]);
+}
+
+static void redispatch_take(struct haproxy_reader *reader)
+{
+    reader->proxy->redispatch = true;
+    if (reader->words->count > 2 && strcmp(command_word(reader->words, 2), "-1") != 0)
+        haproxy_left(
+            reader, "option redispatch",
+            "the interval is not simulated; with a cookie, the last retry goes to another server",
+            "간격 값은 시뮬레이션하지 않습니다. 쿠키가 있으면 마지막 재시도 요청만 다른 서버로 "
+            "보냅니다");
+}
+
+static void ping_take(struct haproxy_reader *reader)
+{
+    reader->proxy->asks = ASKS_PING;
+}
+
+/* tcp-check send PING\r\n, tcp-check expect string role:master */
+static void tcp_check_take(struct haproxy_reader *reader)
+{
+    struct haproxy_proxy *proxy = reader->proxy;
+    for (unsigned i = 2; i < reader->words->count; i++) {
+        const char *word = command_word(reader->words, i);
+        if (strstr(word, "role:master"))
+            proxy->asks = ASKS_MASTER;
+        else if (strncmp(word, "PING", 4) == 0 && proxy->asks != ASKS_MASTER)
+            proxy->asks = ASKS_PING;
+    }
+}
+
+static void connect_take(struct haproxy_reader *reader)
+{
+    unsigned word = reader->words->count > 2 ? 2 : 1; /* `contimeout 5000`, as it once was */
+    if (strcmp(command_word(reader->words, word), "0") == 0)
+        reader->proxy->connect_ns = HAPROXY_UNSET;
+    else
+        haproxy_span(reader, word, "timeout_connect", &reader->proxy->connect_ns);
+}
+
+static void answer_take(struct haproxy_reader *reader)
+{
+    haproxy_span(reader, reader->words->count > 2 ? 2 : 1, "timeout_server",
+                 &reader->proxy->answer_ns);
+}
+
+static void tunnel_take(struct haproxy_reader *reader)
+{
+    haproxy_span(reader, 2, "timeout_tunnel", &reader->proxy->tunnel_ns);
+}
+
+static void hash_type_take(struct haproxy_reader *reader)
+{
+    reader->proxy->consistent = strcmp(command_word(reader->words, 1), "consistent") == 0;
+    if (reader->words->count > 2)
+        haproxy_left(reader, "hash-type", "the default hash function is used",
+                     "기본 해시 함수를 사용합니다");
+}
+
+static void backups_take(struct haproxy_reader *reader)
+{
+    reader->proxy->all_backups = true;
+}
+
+static const struct {
+    const char *name;
+    void (*take)(struct haproxy_reader *reader);
+} known[] = {{"mode", mode_take},
+             {"balance", balance_take},
+             {"hash-type", hash_type_take},
+             {"bind", bind_take},
+             {"default_backend", route_take},
+             {"use_backend", route_take},
+             {"cookie", cookie_take},
+             {"maxconn", maxconn_take},
+             {"retries", retries_take},
+             {"disabled", disabled_take},
+             {"enabled", disabled_take},
+             {"option httpchk", page_take},
+             {"http-check", page_take},
+             {"option redispatch", redispatch_take},
+             {"redispatch", redispatch_take},
+             {"option redis-check", ping_take},
+             {"option tcp-check", NULL}, /* the lines tcp-check say what it asks */
+             {"tcp-check", tcp_check_take},
+             {"timeout connect", connect_take},
+             {"contimeout", connect_take},
+             {"timeout server", answer_take},
+             {"srvtimeout", answer_take},
+             {"timeout tunnel", tunnel_take},
+             {"option allbackups", backups_take},
+             {"server", haproxy_server_take},
+             {"server-template", haproxy_server_take},
+             {"default-server", haproxy_server_take}};
+enum { KNOWN = sizeof known / sizeof known[0], KEYWORDS = sizeof keywords / sizeof keywords[0] };
+
+/* --- one line -----------------------------------------------------------------------------------
+ */
+
+static void left_take(struct haproxy_reader *reader, const char *written)
+{
+    const char *name = written;
+    const char *nearest = NULL;
+    unsigned distance = 99;
+    char en[128] = "unknown to HAProxy 2.6", ko[128] = "HAProxy 2.6에 없는 설정";
+    if (strncmp(name, "tune.", 5) == 0)
+        name = "nbthread"; /* of the process, like it */
+    for (size_t i = 0; i < KEYWORDS; i++) {
+        if (strcmp(keywords[i].name, name) == 0) {
+            const char *const *words = reasons[keywords[i].reason].words;
+            haproxy_left(reader, written, words[0], words[1]);
+            return;
+        }
+        nearest_try(name, keywords[i].name, &nearest, &distance);
+    }
+    for (size_t i = 0; i < KNOWN; i++)
+        nearest_try(name, known[i].name, &nearest, &distance);
+    if (nearest) {
+        snprintf(en, sizeof en, "unknown to HAProxy 2.6; did you mean `%s`?", nearest);
+        snprintf(ko, sizeof ko, "HAProxy 2.6에 없는 설정. 혹시 `%s`인가요?", nearest);
+    }
+    haproxy_left(reader, name, en, ko);
+}
+
+/* "option httpchk" and "timeout connect" are one name; `no option redispatch` takes it back. */
+static void keyword_take(struct haproxy_reader *reader)
+{
+    struct command rest;
+    char name[2 * HAPROXY_NAME];
+    struct text text = TEXT(name);
+    const char *first = command_word(reader->words, 0);
+    bool off = strcmp(first, "no") == 0;
+    if (off) {
+        command_tail(&rest, reader->words, 1);
+        reader->words = &rest;
+        first = command_word(reader->words, 0);
+    }
+    text_add(&text, first);
+    if (strcmp(first, "option") == 0 || strcmp(first, "timeout") == 0)
+        text_printf(&text, " %s", command_word(reader->words, 1));
+    for (size_t i = 0; i < KNOWN; i++) {
+        if (strcmp(known[i].name, name) != 0)
+            continue;
+        if (off && strcmp(name, "option redispatch") == 0)
+            reader->proxy->redispatch = false;
+        else if (off && strcmp(name, "option allbackups") == 0)
+            reader->proxy->all_backups = false;
+        else if (!off && known[i].take)
+            known[i].take(reader);
+        return;
+    }
+    left_take(reader, name);
+}
+
+/* --- sections -----------------------------------------------------------------------------------
+ */
+
+static enum haproxy_section section_of(const char *word, bool *is_section)
+{
+    static const struct {
+        const char *name;
+        enum haproxy_section section;
+    } sections[] = {{"global", SECTION_GLOBAL},     {"defaults", SECTION_DEFAULTS},
+                    {"frontend", SECTION_FRONTEND}, {"backend", SECTION_BACKEND},
+                    {"listen", SECTION_LISTEN},     {"peers", SECTION_NONE},
+                    {"resolvers", SECTION_NONE},    {"userlist", SECTION_NONE},
+                    {"mailers", SECTION_NONE},      {"program", SECTION_NONE},
+                    {"cache", SECTION_NONE},        {"ring", SECTION_NONE},
+                    {"http-errors", SECTION_NONE},  {"fcgi-app", SECTION_NONE},
+                    {"log-forward", SECTION_NONE},  {"crt-store", SECTION_NONE},
+                    {"ruleset", SECTION_NONE}};
+    *is_section = false;
+    for (size_t i = 0; i < sizeof sections / sizeof sections[0] && !*is_section; i++)
+        if (strcmp(word, sections[i].name) == 0) {
+            *is_section = true;
+            return sections[i].section;
+        }
+    return SECTION_NONE;
+}
+
+/* What a proxy begins with: the defaults that `from` names, or the last ones before it. */
+static const struct haproxy_proxy *defaults_of(const struct haproxy_reader *reader)
+{
+    const struct command *words = reader->words;
+    const char *from = "";
+    for (unsigned i = 1; i + 1 < words->count; i++)
+        if (strcmp(command_word(words, i), "from") == 0)
+            from = command_word(words, i + 1);
+    for (uint32_t i = reader->file->proxy_count; i > 0; i--) {
+        const struct haproxy_proxy *proxy = &reader->file->proxies[i - 1];
+        if (proxy->section == SECTION_DEFAULTS && (!from[0] || strcmp(proxy->name, from) == 0))
+            return proxy;
+    }
+    return NULL;
+}
+
+static void proxy_begin(struct haproxy_reader *reader, enum haproxy_section section)
+{
+    static const struct haproxy_server server = {.inter_ns = HAPROXY_UNSET,
+                                                 .fall = HAPROXY_UNSET,
+                                                 .rise = HAPROXY_UNSET,
+                                                 .weight = HAPROXY_UNSET,
+                                                 .maxconn = HAPROXY_UNSET};
+    struct haproxy_file *file = reader->file;
+    const char *name = command_word(reader->words, 1);
+    bool again =
+        section == SECTION_DEFAULTS && strcmp(name, "from") != 0 && reader->words->count < 4;
+    const struct haproxy_proxy *defaults =
+        again || section == SECTION_GLOBAL ? NULL : defaults_of(reader);
+    struct haproxy_proxy proxy = {.connect_ns = HAPROXY_UNSET,
+                                  .answer_ns = HAPROXY_UNSET,
+                                  .tunnel_ns = HAPROXY_UNSET,
+                                  .retries = HAPROXY_UNSET,
+                                  .maxconn = HAPROXY_UNSET,
+                                  .usual = server};
+    if (defaults)
+        proxy = *defaults;
+    proxy.section = section;
+    proxy.servers = NULL;
+    proxy.routes = NULL;
+    proxy.server_count = proxy.route_count = 0;
+    proxy.line = reader->words->line;
+    copy(proxy.name, strcmp(name, "from") == 0 ? "" : name);
+    file->proxies = plan_more(file->proxies, file->proxy_count, sizeof *file->proxies);
+    file->proxies[file->proxy_count] = proxy;
+    reader->proxy = &file->proxies[file->proxy_count++];
+}
+
+static void line_take(struct haproxy_reader *reader)
+{
+    bool is_section;
+    const char *first = command_word(reader->words, 0);
+    enum haproxy_section section = section_of(first, &is_section);
+    if (is_section && section != SECTION_NONE) {
+        proxy_begin(reader, section);
+    } else if (is_section) {
+        reader->proxy = NULL;
+        haproxy_left(reader, first, "this section does not affect simulated requests",
+                     "요청 처리에 영향이 없는 섹션입니다");
+    } else if (first[0] == '.') {
+        haproxy_left(reader, first,
+                     "conditions are not evaluated, so the lines that follow always apply",
+                     "조건은 평가하지 않고 이어지는 줄을 모두 적용합니다");
+    } else if (reader->proxy) {
+        keyword_take(reader);
+    } else if (!reader->inside) {
+        haproxy_left(reader, first, "this line is outside any section", "섹션 밖에 있는 줄입니다");
+    }
+    reader->inside |= is_section;
+}
+
+void haproxy_read(struct haproxy_file *file, struct import *import, struct plan *plan)
+{
+    struct haproxy_reader reader = {.import = import, .plan = plan, .file = file};
+    const char *at = import->text, *line;
+    size_t bytes;
+    *file = (struct haproxy_file){.maxconn = HAPROXY_UNSET};
+    for (uint32_t number = 1; (line = import_line(&at, &bytes)) != NULL; number++) {
+        struct command words;
+        struct error error;
+        reader.words = &words;
+        if (!haproxy_split(&words, line, bytes, number, &error) && error.id != ERROR_LINE_TOO_LONG)
+            import_wrong(import, number, error.column, &error);
+        else if (words.count > 0)
+            line_take(&reader);
+    }
+    for (uint32_t i = 0; i < file->proxy_count; i++)
+        if (file->proxies[i].section == SECTION_GLOBAL)
+            file->maxconn = file->proxies[i].maxconn;
+}
+
+void haproxy_free(struct haproxy_file *file)
+{
+    for (uint32_t i = 0; i < file->proxy_count; i++) {
+        free(file->proxies[i].servers);
+        free(file->proxies[i].routes);
+    }
+    free(file->proxies);
+}

@@ -1,0 +1,156 @@
+/*
+ * The servers of a haproxy.cfg: server, server-template, default-server.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/base/words/words.h"
+#include "lab/import/formats/haproxy/file.h"
+
+#define TEMPLATE_MOST 1000u
+
+/* Words of a server that stand alone; behind any other stands its value. */
+static bool stands_alone(const char *word)
+{
+    static const char *const begins[] = {"no-", "force-", "send-proxy", "check-send-proxy"};
+    for (size_t i = 0; i < sizeof begins / sizeof begins[0]; i++)
+        if (strncmp(word, begins[i], strlen(begins[i])) == 0)
+            return true;
+    return word_listed(word, "allow-0rtt agent-check check-ssl non-stick ssl ssl-reuse stick tfo "
+                             "enabled tls-tickets check-via-socks4");
+}
+
+/* Words that say nothing about requests: how a name becomes an address, or a cookie's value. */
+static bool says_nothing(const char *word)
+{
+    return word_listed(
+        word, "resolvers init-addr resolve-prefer resolve-net resolve-opts cookie enabled");
+}
+
+static bool flag_take(struct haproxy_server *server, const char *word)
+{
+    if (strcmp(word, "check") == 0)
+        server->check = true;
+    else if (strcmp(word, "no-check") == 0)
+        server->check = false;
+    else if (strcmp(word, "backup") == 0)
+        server->backup = true;
+    else if (strcmp(word, "no-backup") == 0)
+        server->backup = false;
+    else if (strcmp(word, "disabled") == 0)
+        server->disabled = true;
+    else
+        return false;
+    return true;
+}
+
+static bool value_take(struct haproxy_reader *reader, struct haproxy_server *server, unsigned i)
+{
+    const char *word = command_word(reader->words, i), *value = command_word(reader->words, i + 1);
+    if (strcmp(word, "inter") == 0)
+        haproxy_span(reader, i + 1, "inter", &server->inter_ns);
+    else if (strcmp(word, "fall") == 0)
+        haproxy_number(reader, i + 1, "fall", &server->fall);
+    else if (strcmp(word, "rise") == 0)
+        haproxy_number(reader, i + 1, "rise", &server->rise);
+    else if (strcmp(word, "weight") == 0)
+        haproxy_number(reader, i + 1, "weights", &server->weight);
+    else if (strcmp(word, "maxconn") == 0)
+        haproxy_number(reader, i + 1, "maxconn", &server->maxconn);
+    else if (strcmp(word, "id") == 0)
+        server->id = (uint32_t)strtoul(value, NULL, 10);
+    else if (strcmp(word, "on-marked-down") == 0 && strcmp(value, "shutdown-sessions") == 0)
+        server->shuts_sessions = true;
+    else
+        return false;
+    return true;
+}
+
+/* The words from `first` on; those that change nothing here stand in one comment. */
+static void words_take(struct haproxy_reader *reader, struct haproxy_server *server, unsigned first)
+{
+    char names[512];
+    struct text left = TEXT(names);
+    text_printf(&left, "%s%s%s", command_word(reader->words, 0), first > 2 ? " " : "",
+                first > 2 ? command_word(reader->words, 1) : "");
+    size_t begin = left.used;
+    for (unsigned i = first; i < reader->words->count; i++) {
+        const char *word = command_word(reader->words, i);
+        if (flag_take(server, word))
+            continue;
+        if (!value_take(reader, server, i) && !says_nothing(word))
+            text_printf(&left, "%s %s", left.used == begin ? ":" : "", word);
+        i += !stands_alone(word);
+    }
+    if (left.used > begin)
+        haproxy_left(reader, names, "these server options are not simulated",
+                     "시뮬레이션하지 않는 서버 옵션입니다");
+}
+
+/* HOST:PORT, IPv6 too; ports such as :+1000 are none. */
+static void address_take(struct haproxy_server *server, const char *address)
+{
+    const char *colon = strrchr(address, ':');
+    text_add(&TEXT(server->address), address);
+    server->port = 0;
+    for (const char *at = colon ? colon + 1 : ""; *at >= '0' && *at <= '9'; at++)
+        server->port = server->port < 100000 ? server->port * 10 + (uint32_t)(*at - '0') : 0;
+}
+
+static struct haproxy_server *server_new(struct haproxy_reader *reader, const char *name,
+                                         unsigned number, const char *address)
+{
+    struct haproxy_proxy *proxy = reader->proxy;
+    proxy->servers = plan_more(proxy->servers, proxy->server_count, sizeof *proxy->servers);
+    struct haproxy_server *server = &proxy->servers[proxy->server_count++];
+    struct text text = TEXT(server->name);
+    *server = proxy->usual;
+    text_add(&text, name);
+    if (number > 0)
+        text_add_u64(&text, number);
+    address_take(server, address);
+    server->line = reader->words->line;
+    return server;
+}
+
+/* "5" is 1 to 5, "3-7" as it says; false: it is neither. */
+static bool range_read(const char *word, unsigned *first, unsigned *last)
+{
+    char *end;
+    unsigned long a = strtoul(word, &end, 10), b = a;
+    if (*end == '-')
+        b = strtoul(end + 1, &end, 10);
+    *first = strchr(word, '-') ? (unsigned)(a < TEMPLATE_MOST ? a : TEMPLATE_MOST) : 1;
+    *last = (unsigned)(b < TEMPLATE_MOST ? b : TEMPLATE_MOST);
+    return *end == 0 && b >= *first;
+}
+
+void haproxy_server_take(struct haproxy_reader *reader)
+{
+    const struct command *words = reader->words;
+    bool template = strcmp(command_word(words, 0), "server-template") == 0;
+    const char *usage =
+        template ? "server-template PREFIX COUNT ADDRESS:PORT" : "server NAME ADDRESS:PORT";
+    unsigned first = 0, last = 0, named = template ? 4 : 3;
+    struct error error;
+    if (strcmp(command_word(words, 0), "default-server") == 0) {
+        words_take(reader, &reader->proxy->usual, 1);
+        return;
+    }
+    if (words->count < named) {
+        error_set(&error, ERROR_MISSING_WORD, 0, command_word(words, words->count - 1u), usage);
+        haproxy_wrong(reader, words->count - 1u, &error);
+        return;
+    }
+    if (template && !range_read(command_word(words, 2), &first, &last)) {
+        error_set(&error, ERROR_MISSING_WORD, 0, command_word(words, 1), usage);
+        haproxy_wrong(reader, 2, &error);
+        return;
+    }
+    do
+        words_take(
+            reader,
+            server_new(reader, command_word(words, 1), first, command_word(words, named - 1)),
+            named);
+    while (first++ < last);
+}

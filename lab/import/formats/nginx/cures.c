@@ -1,0 +1,129 @@
+/* nginx's limits and proxy_next_upstream as the parameters of a balancer. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/import/formats/nginx/nginx.h"
+#include "sim/balancer/nginx.h"
+
+#define WORDS_BYTES 200
+
+static void unfit(const struct nginx_site *site, const struct nginx_directive *said)
+{
+    nginx_left(site, said, said->words[0],
+               "the simulated load balancer does not support this value",
+               "로드 밸런서가 지원하지 않는 값입니다");
+}
+
+/* What follows `head` in one of its words; NULL: none begins so. */
+static const char *word_after(const struct nginx_directive *said, const char *head)
+{
+    for (uint32_t i = 1; i < said->count; i++)
+        if (strncmp(said->words[i], head, strlen(head)) == 0)
+            return said->words[i] + strlen(head);
+    return NULL;
+}
+
+/* False: they cannot stand between two quotes. */
+static bool words_add(struct text *text, const struct nginx_directive *said)
+{
+    for (uint32_t i = 1; i < said->count; i++) {
+        text_add(text, text->used != 0 ? " " : "");
+        text_add(text, said->words[i]);
+    }
+    return !text->cut && !strpbrk(text->at, "\"\\\r\n");
+}
+
+/* The limit_req_zone or limit_conn_zone of a limit; NULL, and it is told: it cannot be used. */
+static const struct nginx_directive *zone_find(const struct nginx_site *site,
+                                               const struct nginx_directive *limit,
+                                               const char *kind, const char *name)
+{
+    for (uint32_t i = 0; name != NULL && i < site->file.count; i++) {
+        const struct nginx_directive *one = &site->file.directives[i];
+        const char *zone = strcmp(one->words[0], kind) == 0 ? word_after(one, "zone=") : NULL;
+        if (!zone || strcspn(zone, ":") != strlen(name) || strncmp(zone, name, strlen(name)) != 0)
+            continue;
+        if (import_has(one->words[1], "remote_addr|forwarded_for|real_ip|$server_|$host") ||
+            !strchr(one->words[1], '$'))
+            return one;
+        nginx_left(site, limit, limit->words[0], "only per-address and global limits are supported",
+                   "주소별 제한과 전체 제한만 지원합니다");
+        return NULL;
+    }
+    nginx_left(site, limit, limit->words[0], "the zone is not defined in these files",
+               "해당 zone의 정의를 찾지 못했습니다");
+    return NULL;
+}
+
+static bool is_by_address(const struct nginx_directive *zone)
+{
+    return zone != NULL && import_has(zone->words[1], "remote_addr|forwarded_for|real_ip");
+}
+
+/* Its zone; NULL: nothing was written. */
+static const struct nginx_directive *requests_put(FILE *to, const struct nginx_site *site,
+                                                  const struct nginx_directive *said)
+{
+    const struct nginx_directive *zone =
+        said ? zone_find(site, said, "limit_req_zone", word_after(said, "zone=")) : NULL;
+    if (zone == NULL)
+        return NULL;
+    const char *rate = word_after(zone, "rate=");
+    char words[WORDS_BYTES];
+    struct text text = TEXT(words);
+    struct limit_req limit;
+    text_printf(&text, "rate=%s", rate ? rate : "1r/s");
+    if (!words_add(&text, said) || !limit_req_parse(words, &limit)) {
+        unfit(site, said);
+        return NULL;
+    }
+    fprintf(to, " limit_req=\"%s\"", words);
+    return zone;
+}
+
+static void limits_put(FILE *to, const struct nginx_site *site, const struct nginx_cures *cures)
+{
+    const struct nginx_directive *requests = requests_put(to, site, cures->limit_req);
+    const struct nginx_directive *said = cures->limit_conn, *zone = NULL;
+    uint64_t most = said && said->count == 3 ? strtoull(said->words[2], NULL, 10) : 0;
+    if (said && (most == 0 || most > UINT16_MAX))
+        unfit(site, said);
+    else if (said)
+        zone = zone_find(site, said, "limit_conn_zone", said->words[1]);
+    if (zone && requests && is_by_address(zone) != is_by_address(requests))
+        nginx_left(site, said, "limit_conn",
+                   "a load balancer has only one limit key, so the key of limit_req is used",
+                   "로드 밸런서는 제한 키를 하나만 지원하므로 limit_req의 키를 사용합니다");
+    else if (zone)
+        plan_put(to, "limit_conn", most, UNIT_COUNT);
+    if (is_by_address(requests ? requests : zone))
+        fputs(" limit_key=binary_remote_addr", to);
+    if (cures->req_status != 0)
+        plan_put(to, "limit_req_status", cures->req_status, UNIT_COUNT);
+    if (cures->conn_status != 0)
+        plan_put(to, "limit_conn_status", cures->conn_status, UNIT_COUNT);
+}
+
+static void next_put(FILE *to, const struct nginx_site *site, const struct nginx_cures *cures)
+{
+    char words[WORDS_BYTES];
+    struct text text = TEXT_CLEARED(words);
+    uint32_t cases = 0;
+    bool fits = cures->next_upstream && words_add(&text, cures->next_upstream) &&
+                next_upstream_parse(words, &cases) && cases != 0;
+    if (cures->next_upstream && !fits)
+        unfit(site, cures->next_upstream);
+    fprintf(to, " proxy_next_upstream=\"%s\"", fits ? words : "error timeout");
+    if (cures->tries != 0)
+        plan_put(to, "proxy_next_upstream_tries", cures->tries, UNIT_COUNT);
+}
+
+void nginx_cures_put(FILE *to, const struct nginx_site *site, const struct nginx_route *route)
+{
+    if (!route->tcp) /* in `stream` only a failed connect goes on, which retries= does */
+        next_put(to, site, &route->cures);
+    limits_put(to, site, &route->cures);
+    plan_put(to, "worker_connections", site->connections > 4 ? site->connections : 4, UNIT_COUNT);
+    if (site->processes > 1)
+        plan_put(to, "worker_processes", site->processes, UNIT_COUNT);
+}

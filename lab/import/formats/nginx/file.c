@@ -1,0 +1,175 @@
+/*
+ * nginx's own grammar: words up to a semicolon, blocks in braces, and `include` (ngx_conf_file.c).
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/base/errors.h"
+#include "lab/base/files/alloc.h"
+#include "lab/import/formats/nginx/nginx.h"
+#include "lab/session/language/text_file.h"
+
+#define DEEPEST         32u /* blocks and files in one another */
+#define DIRECTIVES_MOST 50000u
+#define INCLUDES_MOST   5000u
+
+struct reader {
+    struct nginx_file *file;
+    const char *at, *path;
+    uint32_t line;
+};
+
+static void text_take(struct nginx_file *file, const char *path, const char *text, uint32_t depth);
+
+static bool refuse(const struct reader *reader, const struct error_code *id, const char *what)
+{
+    if (reader->file->import->wrong == 0)
+        import_refuse(reader->file->import, reader->line, id, what);
+    return false;
+}
+
+static void step(struct reader *reader)
+{
+    reader->line += *reader->at++ == '\n';
+}
+
+static void blanks_skip(struct reader *reader)
+{
+    while (*reader->at && strchr(" \t\r\n#", *reader->at))
+        if (*reader->at == '#')
+            reader->at += strcspn(reader->at, "\n");
+        else
+            step(reader);
+}
+
+/* To be freed.  A brace belongs to the word in ${name}. */
+static char *word_read(struct reader *reader)
+{
+    char quote = 0;
+    if (*reader->at == '"' || *reader->at == '\'')
+        quote = *reader->at++;
+    const char *begin = reader->at;
+    while (*reader->at && (quote ? *reader->at != quote : !strchr(" \t\r\n;{", *reader->at))) {
+        if ((reader->at[0] == '\\' && reader->at[1]) ||
+            (reader->at[0] == '$' && reader->at[1] == '{'))
+            step(reader);
+        step(reader);
+    }
+    char *word = xstrndup(begin, (size_t)(reader->at - begin));
+    reader->at += quote && *reader->at;
+    return word;
+}
+
+/* Lua's own text, up to the brace that ends it. */
+static void foreign_skip(struct reader *reader)
+{
+    for (unsigned open = 1; *reader->at && open > 0; step(reader))
+        open = open + (*reader->at == '{') - (*reader->at == '}');
+}
+
+static void files_take(struct nginx_file *file, const char *pattern, uint32_t line, uint32_t depth)
+{
+    struct import *import = file->import;
+    struct variables files = {0};
+    const char *outer = import->file;
+    unsigned skipped_links = import->skipped_links; /* A link has its own note. */
+    if (!file->find(file->user, pattern, &files) && line > 0 &&
+        import->skipped_links == skipped_links &&
+        !import_has(pattern, "mime.types|_params|fastcgi.conf|modules"))
+        plan_say(file->plan, line, pattern,
+                 "the file was not found in the same folder, so its settings were not imported",
+                 "같은 폴더에 파일이 없어 해당 설정을 가져오지 못했습니다");
+    for (uint32_t i = 0; i < files.count && import->wrong == 0; i++) {
+        struct error error;
+        size_t bytes;
+        char *text = text_file_read(files.rows[i].value, &bytes, &error);
+        bool is_template =
+            file->environment && import_has(files.rows[i].name, ".template|.tmpl|.tpl");
+        import->file = files.rows[i].value;
+        import_file_read(import, import->file);
+        if (!text)
+            import_wrong(import, 1, 1, &error);
+        if (++file->includes > INCLUDES_MOST)
+            import_refuse(import, 1, ERROR_IMPORT_MANY, "5000");
+        if (text && import_text_good(import, text, bytes)) {
+            char *filled = is_template ? variables_expand(file->environment, text) : NULL;
+            text_take(file, files.rows[i].value, filled ? filled : text, depth);
+            free(filled);
+        }
+        import->file = outer;
+        free(text);
+    }
+    variables_free(&files);
+}
+
+static bool block_read(struct reader *reader, uint32_t depth, bool inner);
+
+static bool directive_read(struct reader *reader, uint32_t depth)
+{
+    struct nginx_file *file = reader->file;
+    if (file->count == DIRECTIVES_MOST)
+        return refuse(reader, ERROR_IMPORT_MANY, "50000");
+    uint32_t place = file->count;
+    file->directives = plan_more(file->directives, file->count++, sizeof *file->directives);
+    struct nginx_directive *one = &file->directives[place];
+    *one = (struct nginx_directive){.file = reader->path, .line = reader->line, .end = place + 1};
+    for (; *reader->at && !strchr(";{}", *reader->at); blanks_skip(reader)) {
+        one->words = (char **)plan_more((void *)one->words, one->count, sizeof *one->words);
+        one->words[one->count++] = word_read(reader);
+    }
+    char end[2] = {*reader->at, 0};
+    if (one->count == 0 || !end[0] || end[0] == '}')
+        return refuse(reader, ERROR_NGINX_UNEXPECTED,
+                      end[0] ? end : tr(file->import->language, "end of the file", "파일 끝"));
+    reader->at++;
+    one->is_block = end[0] == '{';
+    if (!one->is_block && one->count == 2 && strcmp(one->words[0], "include") == 0)
+        files_take(file, one->words[1], one->line, depth + 1);
+    else if (one->is_block && strstr(one->words[0], "_by_lua"))
+        foreign_skip(reader);
+    else if (one->is_block && block_read(reader, depth + 1, true))
+        file->directives[place].end = file->count;
+    return file->import->wrong == 0;
+}
+
+static bool block_read(struct reader *reader, uint32_t depth, bool inner)
+{
+    if (depth > DEEPEST)
+        return refuse(reader, ERROR_NGINX_DEEP, "32");
+    for (blanks_skip(reader); *reader->at && (*reader->at != '}' || !inner); blanks_skip(reader))
+        if (!directive_read(reader, depth))
+            return false;
+    if (inner && !*reader->at)
+        return refuse(reader, ERROR_NGINX_UNEXPECTED,
+                      tr(reader->file->import->language, "end of the file", "파일 끝"));
+    reader->at += inner;
+    return true;
+}
+
+static void text_take(struct nginx_file *file, const char *path, const char *text, uint32_t depth)
+{
+    variables_add(&file->paths, path, "");
+    block_read(&(struct reader){file, text, file->paths.rows[file->paths.count - 1].name, 1}, depth,
+               false);
+}
+
+void nginx_file_take(struct nginx_file *file, const char *path, const char *text)
+{
+    text_take(file, path, text, 0);
+}
+
+void nginx_file_include(struct nginx_file *file, const char *pattern)
+{
+    files_take(file, pattern, 0, 0);
+}
+
+void nginx_file_free(struct nginx_file *file)
+{
+    for (uint32_t i = 0; i < file->count; i++) {
+        for (uint32_t j = 0; j < file->directives[i].count; j++)
+            free(file->directives[i].words[j]);
+        free((void *)file->directives[i].words);
+    }
+    free(file->directives);
+    variables_free(&file->paths);
+}

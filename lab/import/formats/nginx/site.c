@@ -1,0 +1,394 @@
+/*
+ * What nginx's directives mean: which upstreams get requests, with which servers and time-outs.
+ * Defaults are those of ngx_http_upstream_module, ngx_http_proxy_module and
+ * ngx_stream_proxy_module.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/import/formats/nginx/nginx.h"
+
+#define DAY_S       86400ull
+#define LONGEST_NS  (365 * DAY_S * SECOND_NS)
+#define ROUTES_MOST 64u
+
+/* What a block says for all blocks in it. */
+struct scope {
+    uint64_t connect_ns, read_ns;
+    struct nginx_cures cures;
+    bool tcp, is_root, stays; /* stays: proxy_next_upstream off */
+};
+
+void nginx_left(const struct nginx_site *site, const struct nginx_directive *directive,
+                const char *name, const char *en, const char *ko)
+{
+    const char *outer = site->file.import->file;
+    site->file.import->file = directive->file;
+    plan_say(site->file.plan, directive->line, name, en, ko);
+    site->file.import->file = outer;
+}
+
+static void unread(const struct nginx_site *site, const struct nginx_directive *directive,
+                   const char *name)
+{
+    nginx_left(site, directive, name, "not simulated", "시뮬레이션하지 않음");
+}
+
+static bool is(const struct nginx_directive *directive, const char *name)
+{
+    return strcmp(directive->words[0], name) == 0;
+}
+
+static const char *value_of(const struct nginx_directive *directive)
+{
+    return directive->count > 1 ? directive->words[1] : "";
+}
+
+/* --- values ----------------------------------------------------------------------------------- */
+
+static void unfit(const struct nginx_site *site, const struct nginx_directive *directive,
+                  const char *words)
+{
+    nginx_left(site, directive, words, "the simulated load balancer does not support this value",
+               "로드 밸런서가 지원하지 않는 값입니다");
+}
+
+static void count_take(const struct nginx_site *site, const struct nginx_directive *directive,
+                       const char *words, uint64_t most, uint64_t *to)
+{
+    char *end;
+    uint64_t number = strtoull(words, &end, 10);
+    if (end == words || *end || number > most)
+        unfit(site, directive, words);
+    else
+        *to = number;
+}
+
+/* 30, 500ms, 1m30s, 7d: a plain number is seconds.  More than a year is a year. */
+static void time_take(const struct nginx_site *site, const struct nginx_directive *directive,
+                      const char *words, uint64_t *to_ns)
+{
+    static const char units[] = "smhdwMy";
+    static const uint64_t seconds[] = {1, 60, 3600, DAY_S, 7 * DAY_S, 30 * DAY_S, 365 * DAY_S};
+    uint64_t sum_ns = 0;
+    const char *at = words;
+    while (*at >= '0' && *at <= '9' && sum_ns < LONGEST_NS) {
+        char *end;
+        uint64_t number = strtoull(at, &end, 10);
+        const char *unit = *end ? strchr(units, *end) : NULL;
+        bool milli = strncmp(end, "ms", 2) == 0;
+        uint64_t unit_ns = milli ? MS_NS : seconds[unit ? unit - units : 0] * SECOND_NS;
+        sum_ns += number < LONGEST_NS / unit_ns ? number * unit_ns : LONGEST_NS;
+        at = end + milli + (unit != NULL);
+    }
+    if (at == words || (*at && sum_ns < LONGEST_NS))
+        unfit(site, directive, words);
+    else
+        *to_ns = sum_ns < LONGEST_NS ? sum_ns : LONGEST_NS;
+}
+
+/* --- upstreams -------------------------------------------------------------------------------- */
+
+static struct nginx_server *server_add(struct nginx_site *site, const struct nginx_directive *said,
+                                       const char *address)
+{
+    site->servers = plan_more(site->servers, site->server_count, sizeof *site->servers);
+    struct nginx_server *server = &site->servers[site->server_count++];
+    *server = (struct nginx_server){
+        .said = said, .weight = 1, .max_fails = 1, .fail_timeout_ns = 10 * SECOND_NS};
+    snprintf(server->address, sizeof server->address, "%s", address);
+    return server;
+}
+
+static void server_read(struct nginx_site *site, const struct nginx_directive *said)
+{
+    struct nginx_server *server = server_add(site, said, value_of(said));
+    for (uint32_t i = 2; i < said->count; i++) {
+        const char *word = said->words[i];
+        if (strncmp(word, "weight=", 7) == 0)
+            count_take(site, said, word + 7, 256, &server->weight);
+        else if (strncmp(word, "max_fails=", 10) == 0)
+            count_take(site, said, word + 10, 1000000, &server->max_fails);
+        else if (strncmp(word, "max_conns=", 10) == 0)
+            count_take(site, said, word + 10, 1000000, &server->max_conns);
+        else if (strncmp(word, "fail_timeout=", 13) == 0)
+            time_take(site, said, word + 13, &server->fail_timeout_ns);
+        else if (strcmp(word, "backup") == 0)
+            server->backup = true;
+        else if (strcmp(word, "down") == 0)
+            server->down = true;
+        else
+            unread(site, said, word);
+    }
+}
+
+static void upstream_read(struct nginx_site *site, struct nginx_route *route, uint32_t place)
+{
+    const struct nginx_directive *all = site->file.directives;
+    for (uint32_t i = place + 1; i < all[place].end; i = all[i].end) {
+        const struct nginx_directive *one = &all[i];
+        if (is(one, "server"))
+            server_read(site, one);
+        else if (is(one, "least_conn"))
+            route->policy = "leastconn";
+        else if (is(one, "ip_hash") ||
+                 (is(one, "hash") &&
+                  import_has(value_of(one), "remote_addr|forwarded_for|real_ip")))
+            route->policy =
+                one->count > 2 && strcmp(one->words[2], "consistent") == 0 ? "consistent" : "hash";
+        else if (is(one, "sticky") || (is(one, "hash") && import_has(value_of(one), "$cookie_")))
+            route->policy = "cookie";
+        else if (is(one, "hash") || is(one, "random"))
+            nginx_left(site, one, one->words[0], "round robin is used instead",
+                       "대신 라운드 로빈을 사용합니다");
+        else if (is(one, "keepalive_timeout"))
+            time_take(site, one, value_of(one), &route->keepalive_ns);
+        else if (is(one, "keepalive"))
+            route->keepalive_ns = route->keepalive_ns ? route->keepalive_ns : 60 * SECOND_NS;
+        else if (!is(one, "include"))
+            unread(site, one, one->words[0]);
+    }
+}
+
+/* The place of the block; the count of directives: there is none. */
+static uint32_t upstream_find(const struct nginx_site *site, const char *name)
+{
+    uint32_t i = 0;
+    for (; i < site->file.count; i++)
+        if (is(&site->file.directives[i], "upstream") &&
+            strcmp(value_of(&site->file.directives[i]), name) == 0)
+            break;
+    return i;
+}
+
+/* --- who leads where -------------------------------------------------------------------------- */
+
+static const char *scheme_skip(const char *url)
+{
+    return strstr(url, "://") ? strstr(url, "://") + 3 : url;
+}
+
+/* app of http://app/x.  People write `set $to app:80; proxy_pass http://$to` to have it looked up
+ * late: the last `set` before it counts. */
+static void target_read(const struct nginx_site *site, const struct nginx_directive *pass,
+                        char name[NGINX_NAME])
+{
+    const char *url = scheme_skip(value_of(pass));
+    size_t bytes = url[0] == '$' ? 1 + strcspn(url + 1, "/:$") : 0;
+    for (const struct nginx_directive *set = pass; bytes > 0 && set > site->file.directives;) {
+        set--;
+        if (is(set, "set") && set->count == 3 && strncmp(set->words[1], url, bytes) == 0 &&
+            !set->words[1][bytes]) {
+            url = scheme_skip(set->words[2]);
+            break;
+        }
+    }
+    snprintf(
+        name, NGINX_NAME, "%.*s",
+        (int)(strncmp(url, "unix:", 5) == 0 ? strlen(url) : 1 + strcspn(url + (url[0] != 0), "/$")),
+        url);
+}
+
+static void route_set(struct nginx_route *route, const struct nginx_directive *pass,
+                      const struct scope *scope)
+{
+    route->said = pass;
+    route->tcp = scope->tcp;
+    route->is_root = scope->is_root;
+    route->connect_ns = scope->connect_ns;
+    route->read_ns = scope->read_ns;
+    route->tries = scope->stays ? 1 : scope->cures.tries;
+    route->cures = scope->cures;
+}
+
+static void limit_lost(const struct nginx_site *site, const struct nginx_directive *lost,
+                       const struct nginx_directive *kept)
+{
+    if (lost != NULL && lost != kept)
+        nginx_left(
+            site, lost, lost->words[0],
+            "each upstream gets one load balancer, which uses the settings of another location",
+            "upstream마다 로드 밸런서가 하나이므로 다른 location의 설정을 적용했습니다");
+}
+
+/* A balancer here has one set of time-outs: that of `location /`, else of the first. */
+static void route_again(const struct nginx_site *site, struct nginx_route *route,
+                        const struct nginx_directive *pass, const struct scope *scope)
+{
+    bool differs = route->read_ns != scope->read_ns || route->connect_ns != scope->connect_ns;
+    bool replaces = scope->is_root && !route->is_root;
+    if (differs)
+        nginx_left(
+            site, replaces ? route->said : pass, pass->words[0],
+            "each upstream gets one load balancer, which uses the timeouts of another location",
+            "upstream마다 로드 밸런서가 하나이므로 다른 location의 타임아웃을 적용했습니다");
+    const struct nginx_cures *kept = replaces ? &scope->cures : &route->cures;
+    const struct nginx_cures *lost = replaces ? &route->cures : &scope->cures;
+    limit_lost(site, lost->limit_req, kept->limit_req);
+    limit_lost(site, lost->limit_conn, kept->limit_conn);
+    limit_lost(site, lost->next_upstream, kept->next_upstream);
+    if (replaces)
+        route_set(route, pass, scope);
+}
+
+static void pass_read(struct nginx_site *site, const struct nginx_directive *pass,
+                      const struct scope *scope)
+{
+    char name[NGINX_NAME];
+    target_read(site, pass, name);
+    for (uint32_t i = 0; i < site->route_count; i++)
+        if (strcmp(site->routes[i].name, name) == 0) {
+            route_again(site, &site->routes[i], pass, scope);
+            return;
+        }
+    if (strchr(name, '$') || !name[0]) {
+        nginx_left(site, pass, pass->words[0],
+                   "choosing the server with a variable is not simulated",
+                   "변수로 서버를 선택하는 설정은 시뮬레이션하지 않습니다");
+        return;
+    }
+    if (site->route_count == ROUTES_MOST) {
+        nginx_left(site, pass, name, "at most 64 upstreams are imported",
+                   "upstream은 최대 64개만 가져옵니다");
+        return;
+    }
+    site->routes = plan_more(site->routes, site->route_count, sizeof *site->routes);
+    struct nginx_route *route = &site->routes[site->route_count++];
+    uint32_t upstream = upstream_find(site, name);
+    memcpy(route->name, name, sizeof name);
+    route_set(route, pass, scope);
+    route->first = site->server_count;
+    if (upstream < site->file.count)
+        upstream_read(site, route, upstream);
+    else
+        server_add(site, pass, name);
+    route->count = site->server_count - route->first;
+}
+
+/* --- blocks ----------------------------------------------------------------------------------- */
+
+/* "read_timeout" of proxy_read_timeout, fastcgi_read_timeout and so on; else "". */
+static const char *of_module(const struct nginx_directive *directive)
+{
+    static const char *const modules[] = {"proxy_", "fastcgi_", "uwsgi_", "grpc_", "scgi_"};
+    for (size_t i = 0; i < sizeof modules / sizeof *modules; i++)
+        if (strncmp(directive->words[0], modules[i], strlen(modules[i])) == 0)
+            return directive->words[0] + strlen(modules[i]);
+    return "";
+}
+
+/* A block's own limit replaces that of the blocks around it. */
+static void limit_take(const struct nginx_site *site, const struct nginx_directive *one,
+                       const struct nginx_directive *outer, const struct nginx_directive **to)
+{
+    if (*to == outer)
+        *to = one;
+    else
+        nginx_left(site, one, one->words[0], "only the first limit of this type is used",
+                   "같은 종류의 제한은 첫 번째만 적용합니다");
+}
+
+static void status_take(const struct nginx_site *site, const struct nginx_directive *one,
+                        uint64_t *to)
+{
+    if (strtoull(value_of(one), NULL, 10) < 400)
+        unfit(site, one, value_of(one));
+    else
+        count_take(site, one, value_of(one), 599, to);
+}
+
+static void setting_read(struct nginx_site *site, const struct nginx_directive *one,
+                         const struct nginx_cures *outer, struct scope *scope)
+{
+    const char *name = of_module(one), *value = value_of(one);
+    if (strcmp(name, "connect_timeout") == 0) {
+        time_take(site, one, value, &scope->connect_ns);
+    } else if (strcmp(name, "read_timeout") == 0 || strcmp(name, "timeout") == 0) {
+        time_take(site, one, value, &scope->read_ns);
+    } else if (strcmp(name, "next_upstream_tries") == 0) {
+        count_take(site, one, value, 1000, &scope->cures.tries);
+    } else if (strcmp(name, "next_upstream") == 0) {
+        scope->stays = strcmp(value, "off") == 0;
+        scope->cures.next_upstream = one;
+    } else if (is(one, "limit_req")) {
+        limit_take(site, one, outer->limit_req, &scope->cures.limit_req);
+    } else if (is(one, "limit_conn")) {
+        limit_take(site, one, outer->limit_conn, &scope->cures.limit_conn);
+    } else if (is(one, "limit_req_status")) {
+        status_take(site, one, &scope->cures.req_status);
+    } else if (is(one, "limit_conn_status")) {
+        status_take(site, one, &scope->cures.conn_status);
+    } else if (is(one, "worker_connections")) {
+        count_take(site, one, value, 10000000, &site->connections);
+    } else if (is(one, "worker_processes")) {
+        count_take(site, one, strcmp(value, "auto") == 0 ? "2" : value, 1024, &site->processes);
+    } else if (strcmp(name, "pass") != 0 && !is(one, "include") && !is(one, "listen") &&
+               !is(one, "set") && !is(one, "server_name") && !is(one, "limit_req_zone") &&
+               !is(one, "limit_conn_zone")) {
+        unread(site, one, one->words[0]);
+    }
+}
+
+/* Its settings count for the whole block, wherever they stand in it. */
+static void block_read(struct nginx_site *site, uint32_t first, uint32_t end, struct scope scope)
+{
+    const struct nginx_directive *all = site->file.directives;
+    const struct nginx_cures outer = scope.cures;
+    for (uint32_t i = first; i < end; i = all[i].end)
+        if (!all[i].is_block)
+            setting_read(site, &all[i], &outer, &scope);
+    for (uint32_t i = first; i < end; i = all[i].end) {
+        const struct nginx_directive *one = &all[i];
+        struct scope inner = scope;
+        if (strcmp(of_module(one), "pass") == 0)
+            pass_read(site, one, &scope);
+        if (!one->is_block || is(one, "upstream"))
+            continue;
+        if (is(one, "stream"))
+            inner = (struct scope){
+                .connect_ns = 60 * SECOND_NS, .read_ns = 600 * SECOND_NS, .tcp = true};
+        if (is(one, "location"))
+            inner.is_root = strcmp(value_of(one), "/") == 0;
+        if (import_has_word(one->words[0], "http|stream|events|server|location|if"))
+            block_read(site, i + 1, one->end, inner);
+        else
+            unread(site, one, one->words[0]);
+    }
+}
+
+void nginx_site_read(struct nginx_site *site)
+{
+    if (site->file.import->wrong > 0)
+        return;
+    block_read(site, 0, site->file.count,
+               (struct scope){.connect_ns = 60 * SECOND_NS, .read_ns = 60 * SECOND_NS});
+    for (uint32_t i = 0; i < site->file.count; i++) {
+        const struct nginx_directive *one = &site->file.directives[i];
+        bool passed = !is(one, "upstream");
+        for (uint32_t j = 0; j < site->route_count && !passed; j++)
+            passed = strcmp(site->routes[j].name, value_of(one)) == 0;
+        if (!passed)
+            nginx_left(site, one, value_of(one), "no proxy_pass uses this upstream",
+                       "이 upstream을 사용하는 proxy_pass가 없습니다");
+    }
+}
+
+struct nginx_site *nginx_site_open(struct import *import, struct plan *plan)
+{
+    struct nginx_site *site = plan_more(NULL, 0, sizeof *site);
+    site->file.import = import;
+    site->file.plan = plan;
+    site->processes = 1;
+    site->connections = 512;
+    return site;
+}
+
+void nginx_site_close(struct nginx_site *site)
+{
+    if (!site)
+        return;
+    nginx_file_free(&site->file);
+    free(site->servers);
+    free(site->routes);
+    free(site);
+}

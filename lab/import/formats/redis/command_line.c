@@ -1,0 +1,298 @@
+/*
+ * redis-server --appendonly yes --save "": its words as a shell reads them, and as redis-server
+ * does (main in server.c of 7.0.15).
+ */
+#include "lab/import/formats/redis/command_line.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/base/errors.h"
+#include "lab/base/files/alloc.h"
+#include "lab/base/words/words.h"
+#include "lab/import/formats/redis/conf.h"
+#include "lab/session/language/text_file.h"
+
+/* Is the last part of its path one of these? */
+static bool is_program(const char *word, const char *const *names)
+{
+    const char *slash = strrchr(word, '/');
+    for (; *names; names++)
+        if (strcmp(slash ? slash + 1 : word, *names) == 0)
+            return true;
+    return false;
+}
+
+static bool is_sentinel(const char *word)
+{
+    static const char *const names[] = {"redis-sentinel", "valkey-sentinel", "--sentinel", NULL};
+    return is_program(word, names);
+}
+
+bool command_line_is(const char *word)
+{
+    static const char *const names[] = {"redis-server", "valkey-server", NULL};
+    return is_program(word, names) || (is_sentinel(word) && word[0] != '-');
+}
+
+char *command_line_join(char **words, size_t *bytes)
+{
+    char *text;
+    FILE *file = or_abort(open_memstream(&text, bytes));
+    for (char **word = words; *word; word++) {
+        fputs(word == words ? "" : " ", file);
+        if ((*word)[0] && !strpbrk(*word, " \t\n\"'\\#;&|<>")) {
+            fputs(*word, file);
+            continue;
+        }
+        fputc('"', file);
+        for (const char *c = *word; *c; c++)
+            fprintf(file, *c == '"' || *c == '\\' ? "\\%c" : "%c", *c);
+        fputc('"', file);
+    }
+    if (fclose(file) != 0)
+        abort();
+    return text;
+}
+
+/* --- a shell's words -------------------------------------------------------------------------- */
+
+struct scan {
+    const char *at;
+    uint32_t line, column;
+    char *to; /* the word goes there */
+};
+
+static void step(struct scan *scan)
+{
+    bool ends = *scan->at++ == '\n';
+    scan->line += ends;
+    if (ends)
+        scan->column = 1;
+    else if (((unsigned char)*scan->at & 0xC0) != 0x80)
+        scan->column++;
+}
+
+static void take(struct scan *scan)
+{
+    *scan->to++ = *scan->at;
+    step(scan);
+}
+
+static void quoted_take(struct scan *scan)
+{
+    char quote = *scan->at;
+    step(scan);
+    while (*scan->at && *scan->at != quote) {
+        if (quote == '"' && *scan->at == '\\' && strchr("\"\\$`", scan->at[1]) && scan->at[1])
+            step(scan);
+        take(scan);
+    }
+    if (*scan->at)
+        step(scan);
+}
+
+/* How many bytes the blank at `at` takes; 0: there is no blank. */
+static size_t blank_bytes(const char *at)
+{
+    return *at == ' ' || *at == '\t' || *at == '\r' ? 1 : pasted_space_bytes(at);
+}
+
+/* Blanks, and a backslash before the end of a line. */
+static void blanks_skip(struct scan *scan)
+{
+    for (;;) {
+        size_t ends = scan->at[0] == '\\' ? strspn(scan->at + 1, "\r") + 1 : 0;
+        bool goes_on = ends > 0 && scan->at[ends] == '\n';
+        size_t blank = goes_on ? ends + 1 : blank_bytes(scan->at);
+        if (blank == 0)
+            return;
+        for (size_t i = 0; i < blank; i++)
+            step(scan);
+    }
+}
+
+static void word_take(struct scan *scan)
+{
+    while (*scan->at && !strchr("\n;&|<>", *scan->at) && blank_bytes(scan->at) == 0) {
+        if (*scan->at == '"' || *scan->at == '\'') {
+            quoted_take(scan);
+            continue;
+        }
+        if (*scan->at == '\\' && scan->at[1])
+            step(scan);
+        take(scan);
+    }
+    *scan->to++ = 0;
+}
+
+struct flag *flags_split(const char *text, uint32_t line, uint32_t column, uint32_t *count)
+{
+    struct flag *flags = NULL;
+    struct scan scan = {.at = text, .line = line, .column = column};
+    *count = 0;
+    for (blanks_skip(&scan); *scan.at && !strchr("\n;&|<>#", *scan.at); blanks_skip(&scan)) {
+        char *words = xmalloc(strlen(scan.at) + 1);
+        flags = xrealloc(flags, (*count + 1) * sizeof *flags);
+        flags[(*count)++] = (struct flag){words, scan.line, scan.column};
+        scan.to = words;
+        word_take(&scan);
+    }
+    return flags;
+}
+
+void flags_free(struct flag *flags, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++)
+        free(flags[i].words);
+    free(flags);
+}
+
+/* --- redis-server's options ------------------------------------------------------------------- */
+
+static void word_add(struct command *line, const char *word, const struct flag *flag)
+{
+    size_t bytes = strlen(word) + 1;
+    if (line->count == COMMAND_WORDS || line->used + bytes > COMMAND_BYTES)
+        return;
+    uint32_t column = flag->column < UINT16_MAX ? flag->column : UINT16_MAX;
+    line->words[line->count++] =
+        (struct command_word){.start = line->used, .column = (uint16_t)column};
+    memcpy(line->bytes + line->used, word, bytes);
+    for (char *at = line->bytes + line->used; *at; at++)
+        if ((unsigned char)*at < ' ')
+            *at = ' ';
+    line->used = (uint16_t)(line->used + bytes);
+}
+
+/* "--port" or "--port 7000" in one word: the line that it begins.  True: its value is there. */
+static bool option_begin(struct command *line, const struct flag *flag)
+{
+    struct command words;
+    struct error error;
+    memset(line, 0, sizeof *line);
+    line->line = flag->line;
+    if (!conf_split(&words, flag->words + 2, strlen(flag->words + 2), flag->line, &error))
+        return false;
+    for (unsigned i = 0; i < words.count; i++)
+        word_add(line, command_word(&words, i), flag);
+    return words.count > 1;
+}
+
+static bool is_option(const struct flag *flags, uint32_t count, uint32_t i)
+{
+    return i < count && strncmp(flags[i].words, "--", 2) == 0;
+}
+
+void settings_take_flags(struct settings *settings, const struct flag *flags, uint32_t count)
+{
+    struct command line = {0};
+    bool whole = true; /* the option before has its value */
+    uint32_t i = 0;
+    if (count > 0 && flags[0].words[0] != '-')
+        settings_take_file(settings, &flags[i++]);
+    for (; i < count; i++) {
+        if (!whole || !is_option(flags, count, i)) {
+            if (line.count == 0)
+                line.line = flags[i].line;
+            word_add(&line, flags[i].words, &flags[i]);
+            whole = true;
+            continue;
+        }
+        settings_take_words(settings, &line);
+        whole = option_begin(&line, &flags[i]);
+        bool saves = !whole && text_same_key(command_word(&line, 0), "save");
+        if (!saves || (i + 1 < count && !is_option(flags, count, i + 1)))
+            continue;
+        word_add(&line, "", &flags[i]); /* --save --port 7000: as --save "" */
+        whole = true;
+    }
+    settings_take_words(settings, &line);
+}
+
+/* --- the kind --------------------------------------------------------------------------------- */
+
+/* What may stand before the program in a shell, a script or a systemd unit. */
+static const char *prefix_skip(const char *line)
+{
+    static const char *const prefixes[] = {" ",     "\t",     "$",         "exec ",
+                                           "sudo ", "nohup ", "ExecStart="};
+    for (size_t i = 0; i < sizeof prefixes / sizeof prefixes[0]; i++)
+        if (strncmp(line, prefixes[i], strlen(prefixes[i])) == 0) {
+            line += strlen(prefixes[i]);
+            i = (size_t)-1; /* from the first one again */
+        }
+    return line;
+}
+
+/* The first line that starts redis-server, from that word on; NULL: there is none. */
+static const char *program_find(const struct import *import, uint32_t *number)
+{
+    const char *at = import->text, *line;
+    size_t bytes;
+    for (*number = 1; (line = import_line(&at, &bytes)) != NULL; ++*number) {
+        char word[256];
+        const char *program = prefix_skip(line);
+        size_t used = 0;
+        while (program[used] && program[used] != '\n' && blank_bytes(program + used) == 0)
+            used++;
+        snprintf(word, sizeof word, "%.*s", (int)(used < sizeof word ? used : 0), program);
+        if (command_line_is(word))
+            return program;
+    }
+    return NULL;
+}
+
+bool flags_is(const struct import *import)
+{
+    uint32_t number;
+    return program_find(import, &number) != NULL;
+}
+
+/* redis-sentinel FILE, redis-server FILE --sentinel: the file says it all. */
+static bool sentinel_take(struct import *import, const struct flag *flags, uint32_t count)
+{
+    bool is = false;
+    struct error error;
+    for (uint32_t i = 0; i < count; i++)
+        is = is || is_sentinel(flags[i].words);
+    if (!is || count < 2 || flags[1].words[0] == '-')
+        return false;
+    const struct flag *path = &flags[1];
+    if (import_skips_link(import, path->words)) {
+        import_refuse(import, path->line, ERROR_IMPORT_LINK, path->words);
+        return true;
+    }
+    char *text = text_file_read(path->words, &import->bytes, &error);
+    if (!text) {
+        import_wrong(import, path->line, path->column, &error);
+        return true;
+    }
+    import->file = path->words;
+    import->text = text;
+    if (import_text_good(import, text, import->bytes))
+        sentinel_conf_import(import);
+    free(text);
+    return true;
+}
+
+void flags_import(struct import *import)
+{
+    uint32_t number = 1, count;
+    const char *program = program_find(import, &number);
+    const char *text = program ? program : import->text, *line = text, *file = import->file;
+    while (line > import->text && line[-1] != '\n')
+        line--;
+    struct flag *flags =
+        flags_split(text, program ? number : 1, (uint32_t)(text - line) + 1, &count);
+    uint32_t first = count > 0 && command_line_is(flags[0].words);
+    struct settings *settings =
+        sentinel_take(import, flags, count) ? NULL : settings_open(import, NULL, NULL);
+    if (settings) {
+        settings_take_flags(settings, flags + first, count - first);
+        settings_world(settings);
+        settings_close(settings);
+    }
+    import->file = file;
+    flags_free(flags, count);
+}

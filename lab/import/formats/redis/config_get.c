@@ -1,0 +1,131 @@
+/*
+ * What redis-cli prints for CONFIG GET *: names and values on lines of their own in a pipe; else
+ * all of them in quotes, whatever stands between: 1) "name", 1# "name" => "value", --csv, --json.
+ */
+#include <string.h>
+
+#include "lab/import/formats/redis/conf.h"
+#include "lab/import/formats/redis/settings.h"
+#include "sim/redis/real_names.h"
+
+#define PAIRS_LOOKED 8u /* to know such a text by */
+
+struct reader {
+    const char *at, *line; /* line: where the present one begins */
+    uint32_t number;       /* of that line */
+    bool quoted;
+    struct command words; /* the pair that was read last */
+};
+
+static void line_skip(struct reader *reader)
+{
+    const char *end = strchr(reader->at, '\n');
+    reader->at = end ? end + 1 : reader->at + strlen(reader->at);
+    reader->line = reader->at;
+    reader->number++;
+}
+
+static void word_add(struct reader *reader, const char *at, size_t bytes, const char *from)
+{
+    struct command *words = &reader->words;
+    size_t column = (size_t)(from - reader->line) + 1;
+    if (words->count == COMMAND_WORDS || words->used + bytes + 1 > COMMAND_BYTES)
+        return;
+    words->line = reader->number;
+    words->words[words->count++] =
+        (struct command_word){.start = words->used,
+                              .quoted = 1,
+                              .column = (uint16_t)(column < UINT16_MAX ? column : UINT16_MAX)};
+    memcpy(words->bytes + words->used, at, bytes);
+    words->used = (uint16_t)(words->used + bytes + 1);
+}
+
+/* The next string in quotes, with the escapes of redis-cli. */
+static bool quoted_next(struct reader *reader)
+{
+    struct command string;
+    struct error error;
+    while (*reader->at && *reader->at != '"') {
+        char c = *reader->at++;
+        if ((c >= 'a' && c <= 'z') || c == '\'')
+            return false; /* words between them: a redis.conf with quotes */
+        if (c == '\n') {
+            reader->line = reader->at;
+            reader->number++;
+        }
+    }
+    const char *begin = reader->at, *end = begin + (*begin != 0);
+    while (*end && *end != '"' && *end != '\n')
+        end += *end == '\\' && end[1] && end[1] != '\n' ? 2 : 1;
+    if (*end != '"')
+        return false;
+    reader->at = end + 1;
+    if (!conf_words(&string, begin, (size_t)(end + 1 - begin), 1, &error))
+        return false;
+    word_add(reader, command_word(&string, 0), strlen(command_word(&string, 0)), begin);
+    return true;
+}
+
+static bool plain_next(struct reader *reader)
+{
+    size_t bytes = strcspn(reader->at, "\r\n");
+    if (!*reader->at)
+        return false;
+    while (bytes > 0 && strchr(" \t", reader->at[bytes - 1]))
+        bytes--;
+    word_add(reader, reader->at, bytes, reader->at);
+    line_skip(reader);
+    return true;
+}
+
+static bool pair_next(struct reader *reader)
+{
+    bool (*next)(struct reader *) = reader->quoted ? quoted_next : plain_next;
+    memset(&reader->words, 0, sizeof reader->words);
+    /* Every setting has a name, so empty lines there were added by an editor or a chat. */
+    while (!reader->quoted && reader->at[strspn(reader->at, " \t\r")] == '\n')
+        line_skip(reader);
+    return next(reader) && next(reader);
+}
+
+/* Before the first pair stand empty lines, and the prompt with what was typed. */
+static void begin(struct reader *reader, const struct import *import)
+{
+    *reader = (struct reader){.at = import->text, .line = import->text, .number = 1};
+    for (;;) {
+        size_t bytes = strcspn(reader->at, "\n"), name = strcspn(reader->at, " \"\r\n");
+        bool typed = name > 0 && strchr(">$#", reader->at[name - 1]) && reader->at[name] == ' ' &&
+                     !(reader->at[name - 1] == '#' && reader->at[name + 1] == '"');
+        reader->quoted = memchr(reader->at, '"', bytes) != NULL;
+        if (!*reader->at || (!typed && strspn(reader->at, " \r") < bytes))
+            return;
+        line_skip(reader);
+    }
+}
+
+bool config_get_is(const struct import *import)
+{
+    struct reader reader;
+    uint32_t pairs = 0;
+    begin(&reader, import);
+    while (pairs < PAIRS_LOOKED && pair_next(&reader)) {
+        if (!redis_has_setting(command_word(&reader.words, 0)))
+            return false;
+        pairs++;
+    }
+    return pairs > 0;
+}
+
+void config_get_import(struct import *import)
+{
+    struct reader reader;
+    struct settings *settings = settings_open(import, NULL, NULL);
+    if (!settings)
+        return;
+    settings_are_all(settings);
+    begin(&reader, import);
+    while (pair_next(&reader))
+        settings_take_words(settings, &reader.words);
+    settings_world(settings);
+    settings_close(settings);
+}

@@ -1,0 +1,335 @@
+/*
+ * The settings of one store: finds out what each line is about.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/base/errors.h"
+#include "lab/base/files/alloc.h"
+#include "lab/cli/batch.h"
+#include "lab/import/formats/redis/conf.h"
+#include "lab/import/common/line_reader.h"
+#include "lab/import/formats/redis/settings_inside.h"
+#include "sim/engine/need.h"
+
+#define GUESSES_MOST 1000u /* looking for a nearest name takes long */
+#define KEPT_MOST    200u
+
+static const struct {
+    const char *name;
+    enum about about;
+} directives[] = {
+#define DIRECTIVE(name, about) {name, ABOUT_##about},
+#include "lab/import/formats/redis/directives.def"
+};
+enum { DIRECTIVES = sizeof directives / sizeof directives[0] };
+
+/* Of these a line may have any number of words; of the others Redis takes a name and a value. */
+static const char *const lists[] = {"bind",
+                                    "client-output-buffer-limit",
+                                    "latency-tracking-info-percentiles",
+                                    "loadmodule",
+                                    "oom-score-adj-values",
+                                    "rename-command",
+                                    "replicaof",
+                                    "save",
+                                    "shutdown-on-sigint",
+                                    "shutdown-on-sigterm",
+                                    "slaveof",
+                                    "user"};
+
+bool setting_wrong(struct settings *settings, const struct command *command, struct error *error)
+{
+    /* The word that an error quotes may be a part of the password. */
+    if ((error->id == ERROR_EXTRA_WORD || error->id == ERROR_CONF_COMMENT) &&
+        import_has(command_word(command, 0), "pass|masterauth"))
+        snprintf(error->arguments[0], sizeof error->arguments[0], "...");
+    import_wrong(settings->import, command->line, language_column(command, error), error);
+    return false;
+}
+
+/* --- names ------------------------------------------------------------------------------------ */
+
+/* The store has a setting of this name, maybe under a newer one. */
+static bool row_find(struct entry *entry, const char *name)
+{
+    for (int i = 0; i < STORE_PARAMETERS; i++)
+        if (i != STORE_CONFIG_FILE && strcmp(store_parameters[i].name, name) == 0) {
+            entry->row = (int16_t)i;
+            entry->name = store_parameters[i].name;
+            return true;
+        }
+    for (const struct old_name *old = store_old_names; old->name; old++)
+        if (strcmp(old->name, name) == 0) {
+            entry->row = (int16_t)old->parameter;
+            entry->name = old->name;
+            return true;
+        }
+    return false;
+}
+
+static int directive_find(const char *name)
+{
+    for (int i = 0; i < DIRECTIVES; i++)
+        if (strcmp(directives[i].name, name) == 0)
+            return i;
+    return -1;
+}
+
+static void nearest_find(struct settings *settings, struct entry *entry, const char *name)
+{
+    unsigned distance = 99;
+    if (settings->guesses++ >= GUESSES_MOST)
+        return;
+    for (int i = 0; i < DIRECTIVES; i++)
+        nearest_try(name, directives[i].name, &entry->other, &distance);
+    for (unsigned i = 0; i < STORE_PARAMETERS; i++)
+        nearest_try(name, store_parameters[i].name, &entry->other, &distance);
+}
+
+/* Another host's copy: which store that is, the file cannot say. */
+static bool is_copy(const struct command *command, const struct entry *entry)
+{
+    return entry->row == STORE_REPLICAOF && !(text_same_key(command_word(command, 1), "no") &&
+                                              text_same_key(command_word(command, 2), "one"));
+}
+
+char *setting_keep(const char *words)
+{
+    size_t bytes = strlen(words);
+    if (bytes > KEPT_MOST)
+        for (bytes = KEPT_MOST; ((unsigned char)words[bytes] & 0xC0) == 0x80;)
+            bytes--; /* not within a letter */
+    char *copy = xstrndup(words, bytes);
+    for (char *at = copy; *at; at++)
+        if ((unsigned char)*at < ' ' || *at == 0x7F)
+            *at = '?';
+    return copy;
+}
+
+static void name_find(struct settings *settings, struct entry *entry, const struct command *command)
+{
+    const char *name = command_word(command, 0);
+    bool has = row_find(entry, name);
+    int place = has ? -1 : directive_find(name);
+    entry->fate = FATE_TAKEN;
+    if (has && entry->row == STORE_REPLICAOF) {
+        entry->fate = is_copy(command, entry) ? FATE_ABOUT : FATE_DEFAULT;
+        entry->about = ABOUT_HOST;
+        entry->row = -1;
+    } else if (has && entry->row == STORE_PORT && strcmp(command_word(command, 1), "0") == 0) {
+        entry->fate = FATE_ABOUT; /* its clients come by TLS, or by a file */
+        entry->about = ABOUT_CONNECTIONS;
+        entry->row = -1;
+    } else if (place >= 0) {
+        entry->fate = FATE_ABOUT;
+        entry->about = (uint8_t)directives[place].about;
+        entry->name = directives[place].name;
+    } else if (!has) {
+        entry->fate = FATE_UNKNOWN;
+        /* What it includes may be any file: nothing of that one stands in the world. */
+        entry->name = entry->own = setting_keep(settings->depth > 0 ? "?" : name);
+        nearest_find(settings, entry, name);
+    }
+    settings->known += entry->fate != FATE_UNKNOWN;
+}
+
+const char *setting_reason(const char *name, enum language language)
+{
+    static const char *const reasons[][LANGUAGES] = {
+#define ABOUT(id, en, ko) {en, ko},
+#include "lab/import/formats/redis/directives.def"
+    };
+    int place = directive_find(name);
+    return place < 0 ? NULL : reasons[directives[place].about][language];
+}
+
+/* --- one line --------------------------------------------------------------------------------- */
+
+struct entry *setting_entry(struct settings *settings)
+{
+    if (settings->count == settings->room) {
+        settings->room = settings->room ? settings->room * 2 : 64;
+        settings->entries = xrealloc(settings->entries, settings->room * sizeof *settings->entries);
+    }
+    return &settings->entries[settings->count];
+}
+
+static bool is_list(const char *name)
+{
+    for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++)
+        if (strcmp(lists[i], name) == 0)
+            return true;
+    return false;
+}
+
+/* People write a comment behind a value, which Redis reads as one more value. */
+static bool comment_wrong(struct settings *settings, const struct command *command)
+{
+    struct error error;
+    for (uint16_t i = 2; i < command->count; i++) {
+        if (command->words[i].quoted || command_word(command, i)[0] != '#')
+            continue;
+        error_set(&error, ERROR_CONF_COMMENT, i, command_word(command, i));
+        return !setting_wrong(settings, command, &error);
+    }
+    return false;
+}
+
+static bool words_good(struct settings *settings, const struct command *command)
+{
+    const char *name = command_word(command, 0);
+    char usage[SETTING_BYTES + 16];
+    struct error error;
+    if (strcmp(name, "user") == 0 || strcmp(name, "loadmodule") == 0)
+        return true; /* # is the hash of a password there */
+    if (comment_wrong(settings, command))
+        return false;
+    text_printf(&TEXT(usage), "%s VALUE", name);
+    return is_list(name) || need_count(command, 2, 2, usage, &error) ||
+           setting_wrong(settings, command, &error);
+}
+
+/* The line with what stands in ${NAME:-1gb}; false: a word does not say what it is. */
+static bool placeholders_fill(struct command *filled, const struct command *command)
+{
+    *filled = *command;
+    filled->used = 0;
+    for (unsigned i = 0; i < command->count; i++) {
+        char initial[64];
+        const char *word = command_word(command, i);
+        if (i > 0 && import_placeholder(word, initial)) {
+            if (!initial[0])
+                return false;
+            word = initial; /* it is shorter */
+        }
+        filled->words[i].start = filled->used;
+        memmove(filled->bytes + filled->used, word, strlen(word) + 1);
+        filled->used = (uint16_t)(filled->used + strlen(word) + 1);
+    }
+    return true;
+}
+
+/* `whole` is false when the line has more words than there is room for: it may be of a kind that is
+ * left out. */
+static void entry_take(struct settings *settings, const struct command *command, bool whole)
+{
+    struct entry *entry = setting_entry(settings);
+    struct command filled;
+    struct directive directive = {&filled, entry, settings->count};
+    struct error error;
+    *entry = (struct entry){.line = command->line, .row = -1, .file = (uint16_t)settings->file};
+    name_find(settings, entry, command);
+    settings->count++;
+    if (entry->fate == FATE_UNKNOWN)
+        return;
+    bool is_set = whole && placeholders_fill(&filled, command);
+    if (command->count > 1 && strcmp(entry->name, "dir") == 0)
+        text_add(&TEXT_CLEARED(settings->directory), command_word(is_set ? &filled : command, 1));
+    if (!whole && entry->row >= 0) {
+        line_too_long(&error);
+        setting_wrong(settings, command, &error);
+    } else if (!is_set && entry->row >= 0) {
+        entry->fate = FATE_PLACEHOLDER;
+        entry->row = -1;
+    } else if (is_set && words_good(settings, command)) {
+        if (entry->row >= 0)
+            setting_take(settings, &directive);
+        else if (entry->about == ABOUT_INCLUDE && entry->fate == FATE_ABOUT)
+            include_take(settings, &directive);
+    }
+}
+
+void settings_take_words(struct settings *settings, const struct command *words)
+{
+    if (words->count > 0)
+        entry_take(settings, words, true);
+}
+
+void settings_take(struct settings *settings, const char *line, size_t bytes, uint32_t number)
+{
+    struct command command;
+    struct error error;
+    bool whole = conf_split(&command, line, bytes, number, &error);
+    if (!whole && error.id != ERROR_LINE_TOO_LONG)
+        import_wrong(settings->import, number, error.column, &error);
+    else if (command.count > 0)
+        entry_take(settings, &command, whole);
+}
+
+/* --- all lines -------------------------------------------------------------------------------- */
+
+void settings_end(struct settings *settings)
+{
+    for (int row = 0; row < STORE_PARAMETERS; row++)
+        setting_judge_default(settings, row);
+    if (settings->import->wrong == 0)
+        settings_left(settings);
+}
+
+void settings_are_all(struct settings *settings)
+{
+    settings->are_all = true;
+}
+
+const char *settings_directory(const struct settings *settings)
+{
+    return settings->directory;
+}
+
+uint32_t settings_known(const struct settings *settings)
+{
+    return settings->known;
+}
+
+static bool world_line(struct settings *settings, const char *option, const char *words)
+{
+    struct error error;
+    if (session_line(settings->session, words, &error))
+        return true;
+    error.column = 1; /* the option's word is what is wrong */
+    batch_error(option, NULL, &error, settings->import->language);
+    settings->import->wrong++;
+    return false;
+}
+
+/* The machine and a stopped store by the names that the options gave. */
+static bool world_begin(struct settings *settings)
+{
+    char on[256], add[256], kill[256];
+    snprintf(on, sizeof on, "machine %s", settings->machine);
+    snprintf(add, sizeof add, "add store %s on %s", settings->name, settings->machine);
+    snprintf(kill, sizeof kill, "kill %s", settings->name);
+    return world_line(settings, "--on", on) && world_line(settings, "--name", add) &&
+           world_line(settings, "--name", kill);
+}
+
+struct settings *settings_open(struct import *import, const char *name, const char *machine)
+{
+    struct error error;
+    struct session_options options = {.language = import->language};
+    struct settings *settings = xcalloc(1, sizeof *settings);
+    settings->import = import;
+    settings->name = name ? name : import->name ? import->name : "cache";
+    settings->machine = machine ? machine : import->machine ? import->machine : "redis-1";
+    settings_file_add(settings, import->file);
+    settings->session = session_open("", 0, &options, &error);
+    if (settings->session && world_begin(settings))
+        return settings;
+    if (!settings->session)
+        import_wrong(import, 1, 1, &error);
+    settings_close(settings);
+    return NULL;
+}
+
+void settings_close(struct settings *settings)
+{
+    session_close(settings->session);
+    for (uint32_t i = 0; i < settings->count; i++)
+        free(settings->entries[i].own);
+    for (uint32_t i = 0; i < settings->file_count; i++)
+        free(settings->files[i]);
+    free(settings->files);
+    free(settings->entries);
+    free(settings);
+}

@@ -1,0 +1,69 @@
+/*
+ * The world of one store's settings: the store alone, or the nodes of a cluster.
+ */
+#include <string.h>
+
+#include "lab/import/formats/redis/settings_inside.h"
+
+#define CLUSTER_NODES 6u
+
+/* redis-1 and cache-1 are the first of several: the numbers of the others follow the same name. */
+static int stem_of(const char *name)
+{
+    size_t bytes = strlen(name), end = bytes;
+    while (end > 0 && name[end - 1] >= '0' && name[end - 1] <= '9')
+        end--;
+    return (int)(end > 1 && end < bytes && name[end - 1] == '-' ? end - 1 : bytes);
+}
+
+/* All nodes of a cluster have the same file, and one alone serves nothing. */
+static void cluster_print(const struct settings *settings)
+{
+    struct import *import = settings->import;
+    const char *name = settings->name, *machine = settings->machine;
+    char target[4 * NAME_BYTES];
+    int stem = stem_of(name), place = stem_of(machine);
+    fputs(tr(import->language,
+             "# This is a cluster node's configuration, so the world has three masters, each "
+             "with a replica\n",
+             "# 클러스터 노드의 설정이므로 마스터 3대와 레플리카 3대로 구성합니다.\n"),
+          import->world);
+    for (unsigned number = 1; number <= CLUSTER_NODES; number++) {
+        fprintf(import->world, "machine %.*s-%u\n", place, machine, number);
+        fprintf(import->world, "add store %.*s-%u on %.*s-%u", stem, name, number, place, machine,
+                number);
+        settings_print(settings);
+        fputc('\n', import->world);
+    }
+    fputs("cluster create ", import->world);
+    for (unsigned number = 1; number <= CLUSTER_NODES; number++)
+        fprintf(import->world, "%s%.*s-%u",
+                number == 1   ? ""
+                : number == 4 ? " replicas="
+                              : ",",
+                stem, name, number);
+    fputc('\n', import->world);
+    snprintf(target, sizeof target, "via=%.*s-1,%.*s-2,%.*s-3", stem, name, stem, name, stem, name);
+    import_client(import, target);
+}
+
+static void store_print(const struct settings *settings)
+{
+    struct import *import = settings->import;
+    char target[NAME_BYTES + 4];
+    fprintf(import->world, "machine %s\nadd store %s on %s", settings->machine, settings->name,
+            settings->machine);
+    settings_print(settings);
+    fputc('\n', import->world);
+    snprintf(target, sizeof target, "to=%s", settings->name);
+    import_client(import, target);
+}
+
+void settings_world(struct settings *settings)
+{
+    settings_end(settings);
+    if (settings_has(settings, "cluster-enabled"))
+        cluster_print(settings);
+    else
+        store_print(settings);
+}

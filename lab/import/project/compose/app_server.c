@@ -1,0 +1,215 @@
+/* Reads the command, the environment, uWSGI's ini file and Puma's configuration file. */
+#include "lab/import/project/compose/app_server.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/import/common/project.h"
+
+#define TR(en, ko)   tr(compose->import->language, en, ko)
+#define COUNT_MAX    1000U
+#define PUMA_THREADS 5U /* The default on the standard Ruby interpreter. */
+
+/* Returns what follows an option in the command, a variable or the Dockerfile, or NULL. */
+static const char *option_of(const struct compose_service *service, const char *option)
+{
+    const char *at = strstr(service->command, option);
+    for (uint32_t i = service->environment.count; i > 0 && !at; i--)
+        if ((at = strstr(service->environment.rows[i - 1].value, option)) != NULL)
+            service->environment.rows[i - 1].read = true;
+    at = at ? at : strstr(service->image_command, option);
+    return at ? at + strlen(option) : NULL;
+}
+
+/* Returns the number after one of the options, else that of the variable, else `otherwise`. */
+static unsigned long count_of(const struct compose_service *service, const char *options,
+                              const char *variable, unsigned long otherwise)
+{
+    char option[32] = " ";
+    const char *at = NULL;
+    while (!at && text_list_next(&options, option + 1, sizeof option - 1))
+        at = option_of(service, option);
+    at = at || !variable ? at : compose_variable(service, variable);
+    unsigned long count = at ? strtoul(at + strspn(at, " ="), NULL, 10) : 0;
+    return count > 0 && count <= COUNT_MAX ? count : otherwise;
+}
+
+/* A count of 0 is unknown. */
+struct concurrency {
+    unsigned long workers, threads;
+    struct source_line source;
+    char *path; /* Of the server's own configuration file, or NULL. */
+};
+
+/* Reads a file of the image, whose working directory is taken to be the build context. */
+static char *config_read(const struct compose *compose, const struct compose_service *service,
+                         const char *words, struct concurrency *found)
+{
+    char name[256] = "";
+    sscanf(words + strspn(words, " ="), "%255s", name);
+    found->path = name[0] == '/'                            ? compose_mounted(service, name)
+                  : service->context && !strstr(name, "..") ? path_join(service->context, name)
+                                                            : NULL;
+    return found->path ? document_text(compose, 0, "", found->path, true) : NULL;
+}
+
+/* Returns what follows `name` on the last line that starts with it, or NULL. */
+static const char *setting_find(const char *text, const char *name, uint32_t *number)
+{
+    const char *found = NULL, *line;
+    size_t bytes, length = strlen(name);
+    for (uint32_t i = 1; text && (line = import_line(&text, &bytes)) != NULL; i++) {
+        line += strspn(line, " \t");
+        if (strncmp(line, name, length) == 0 && line[length] && strchr(" \t=(", line[length])) {
+            found = line + length + strspn(line + length, " \t=(");
+            *number = i;
+        }
+    }
+    return found;
+}
+
+static unsigned long count_parse(const char *text)
+{
+    char *end;
+    unsigned long count = strtoul(text, &end, 10);
+    end += strspn(end, " ");
+    return count <= COUNT_MAX && *end != '*' && *end != '+' ? count : 0;
+}
+
+static void uwsgi_read(const struct compose *compose, const struct compose_service *service,
+                       const char *command, struct concurrency *found)
+{
+    const char *ini = strstr(command, ".ini"), *value;
+    while (ini && ini > command && !strchr(" =", ini[-1]))
+        ini--;
+    ini = ini ? ini : compose_variable(service, "UWSGI_INI");
+    char *text = ini ? config_read(compose, service, ini, found) : NULL;
+    uint32_t line = 0;
+    /* uWSGI starts one process with one thread, unless a file that was not read says otherwise. */
+    found->workers = found->threads =
+        text || !(ini || import_has(command, ".y|.xml|.json|.sh|emperor|$"));
+    /* uWSGI reads the environment first, and the last value wins. */
+    found->workers = count_of(service, "", "UWSGI_PROCESSES",
+                              count_of(service, "", "UWSGI_WORKERS", found->workers));
+    found->threads = count_of(service, "", "UWSGI_THREADS", found->threads);
+    if ((value = setting_find(text, "processes", &line)) != NULL ||
+        (value = setting_find(text, "workers", &line)) != NULL)
+        found->workers = count_parse(value);
+    if ((value = setting_find(text, "threads", &line)) != NULL)
+        found->threads = count_parse(value);
+    found->source = line ? (struct source_line){found->path, line} : found->source;
+    found->workers = count_of(service, "--processes --workers -p", NULL, found->workers);
+    found->threads = count_of(service, "--threads", NULL, found->threads);
+    free(text);
+}
+
+/* Evaluates a number, a local variable, or ENV.fetch("NAME") with a number as its default. */
+static unsigned long ruby_count(const struct compose_service *service, const char *text,
+                                const char *value, bool follows_variables)
+{
+    char line[256] = "", name[64] = "";
+    sscanf(value, " %255[^\n#]", line);
+    int used = 0;
+    const char *env = strstr(line, "ENV");
+    if (env && sscanf(env, "%*[^\"']%*c%63[A-Z_0-9]%n", name, &used) == 1) {
+        const char *set = compose_variable(service, name), *rest = env + used;
+        return count_parse(set ? set : rest + strspn(rest, "\"'),]{| "));
+    }
+    if (follows_variables && sscanf(line, "%63[a-z_]", name) == 1 &&
+        (value = setting_find(text, name, &(uint32_t){0})) != NULL)
+        return ruby_count(service, text, value, false);
+    return count_parse(line);
+}
+
+static void puma_read(const struct compose *compose, const struct compose_service *service,
+                      struct concurrency *found)
+{
+    const char *named = option_of(service, " -C "), *value;
+    named = named ? named : option_of(service, " --config");
+    char *text = config_read(compose, service, named ? named : "config/puma.rb", found);
+    uint32_t line = 0;
+    found->workers = count_of(service, "", "WEB_CONCURRENCY", 1);
+    found->threads = count_of(service, "", "PUMA_MAX_THREADS",
+                              count_of(service, "", "MAX_THREADS", text ? PUMA_THREADS : 0));
+    if ((value = setting_find(text, "workers", &line)) != NULL)
+        found->workers = value[0] == '0' ? 1 : ruby_count(service, text, value, true);
+    if ((value = setting_find(text, "threads", &line)) != NULL) {
+        /* The maximum follows the first comma outside parentheses. */
+        const char *max = value;
+        for (int depth = 0; *max && *max != '\n' && (*max != ',' || depth > 0); max++)
+            depth += (*max == '(') - (*max == ')');
+        found->threads = ruby_count(service, text, *max == ',' ? max + 1 : value, true);
+    }
+    found->source = line ? (struct source_line){found->path, line} : found->source;
+    found->workers = count_of(service, "--workers -w", NULL, found->workers);
+    value = option_of(service, " -t ");
+    value = value ? value : option_of(service, " --threads ");
+    if (value)
+        found->threads =
+            count_parse(value[strcspn(value, ": ")] == ':' ? strchr(value, ':') + 1 : value);
+    free(text);
+}
+
+static void threads_take(struct compose *compose, struct given *given, const char *runtime,
+                         const struct concurrency *found)
+{
+    char words[24];
+    unsigned long total = found->workers * found->threads;
+    if (total == 0) {
+        import_assume_setting(compose->import, "maxThreads",
+                              TR("maxThreads=200 and a pool of 10 connections are assumed "
+                                 "for a server whose configuration was not read.",
+                                 "maxThreads=200: 설정을 읽지 못한 서버는 스레드 "
+                                 "200개와 커넥션 10개를 사용합니다."));
+        import_unknown_fact(compose->import, "maxThreads", NULL, found->source,
+                            TR("the number of threads was not found", "스레드 수를 찾지 못함"));
+        return;
+    }
+    snprintf(words, sizeof words, "%lu", total);
+    given_try(given, "maxThreads", words);
+    if (total > 10) /* Each thread has its own connection. */
+        given_try(given, "maximumPoolSize", words);
+    import_fact(compose->import, FACT_RUNTIME, NULL, found->source, "%s", runtime);
+    import_fact(
+        compose->import, "maxThreads", NULL, found->source,
+        TR("%s: workers %lu, threads per worker %lu", "%s: 워커 %lu개, 워커당 스레드 %lu개"),
+        runtime, found->workers, found->threads);
+}
+
+void app_server_take(struct compose *compose, const struct compose_service *service,
+                     struct given *given)
+{
+    const char *command = service->command[0] ? service->command : service->image_command;
+    const struct source_line source = service->command[0]
+                                          ? compose_source(compose, service, "command")
+                                          : service->image_command_source;
+    char words[24];
+    bool is_async = import_has(command, "uvicorn|gevent|eventlet|daphne|hypercorn|tornado");
+    /* Without -c, gunicorn still loads the configuration file in its working directory. */
+    char *config = path_join(service->context ? service->context : "/", "gunicorn.conf.py");
+    bool is_gunicorn = strstr(command, "gunicorn") && !import_has(command, " -c | --config") &&
+                       !(service->context && import_is_file(compose->import, config));
+    free(config);
+    unsigned long workers = count_of(service, "--workers -w", "WEB_CONCURRENCY", 1);
+    /* An image that starts from Node may only build its assets with it. */
+    bool is_other = import_has_word(command, "go|python|gunicorn|uwsgi|ruby|bundle|puma|java|php");
+    if (is_async || (!is_other && (import_has_word(service->base, "node") ||
+                                   import_has_word(command, "node|npm|yarn|pnpm")))) {
+        snprintf(words, sizeof words, "%lu", is_async ? workers : 1);
+        given_try(given, is_async ? "model" : "stack", is_async ? "eventloop" : "node");
+        given_try(given, "loops", words);
+        import_fact(compose->import, FACT_RUNTIME, NULL, source, is_async ? "asgi" : "node");
+        return;
+    }
+    const char *runtime = is_gunicorn ? "gunicorn" : strstr(command, "uwsgi") ? "uwsgi" : "puma";
+    struct concurrency found = {.workers = workers,
+                                .source = source.file ? source : service->source};
+    if (is_gunicorn)
+        found.threads = count_of(service, "--threads", NULL, 1);
+    else if (strstr(command, "uwsgi"))
+        uwsgi_read(compose, service, command, &found);
+    else if (import_has_word(command, "puma|rails"))
+        puma_read(compose, service, &found);
+    threads_take(compose, given, runtime, &found);
+    free(found.path);
+}

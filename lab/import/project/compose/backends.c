@@ -1,0 +1,381 @@
+/* Finds the backends that a service's settings point to, inside or outside the deployment. */
+#include "lab/import/project/compose/backends.h"
+
+#include <ctype.h>
+
+#include "lab/base/files/alloc.h"
+#include "lab/import/project/spring/clients.h"
+#include "lab/import/formats/nginx/nginx.h"
+
+#define TR(en, ko) tr(compose->import->language, en, ko)
+
+struct backend {
+    const char *schemes; /* A URL starts with one of these words, after `jdbc:` or `r2dbc:`. */
+    const char *name;
+    enum compose_part part;
+    const char *driver; /* Words that identify it in a build file, a driver class or a dialect. */
+};
+
+enum { MYSQL, MARIADB, POSTGRES, OTHER_SQL, MONGO, REDIS, RABBIT, KAFKA, BACKENDS };
+static const struct backend backends[BACKENDS] = {
+    [MYSQL] = {"mysql|mysql2", "mysql", PART_MYSQL, "mysql"},
+    [MARIADB] = {"mariadb", "mariadb", PART_MARIADB, "mariadb"},
+    [POSTGRES] = {"postgres|postgresql|postgis", "postgres", PART_POSTGRES, "postgresql"},
+    [OTHER_SQL] = {"oracle|sqlserver", "database", PART_STAND_IN,
+                   "ojdbc|oracle.jdbc|mssql-jdbc|sqlserver"},
+    [MONGO] = {"mongodb", "mongodb", PART_STAND_IN, NULL},
+    [REDIS] = {"redis|rediss", "redis", PART_STORE, NULL},
+    [RABBIT] = {"amqp|amqps", "rabbitmq", PART_QUEUE, NULL},
+    [KAFKA] = {"kafka", "kafka", PART_LOG, NULL}};
+
+struct address address_parse(const char *text)
+{
+    struct address address = {0};
+    const char *at = strstr(text, "://") ? strstr(text, "://") + 3 : text + strspn(text, " ");
+    for (const char *sign = at; *sign && *sign != '?'; sign++)
+        at = *sign == '@' ? sign + 1 : at;
+    size_t bytes = strcspn(at, ":/?,; ");
+    bool is_absolute = bytes > 0 && at[bytes - 1] == '.'; /* In DNS, `redis.` is `redis`. */
+    if (!memchr(at, '$', bytes))
+        snprintf(address.host, sizeof address.host, "%.*s", (int)bytes - is_absolute, at);
+    address.port = at[bytes] == ':' ? strtoul(at + bytes + 1, NULL, 10) : 0;
+    return address;
+}
+
+static const struct backend *backend_of_url(const char *url)
+{
+    char scheme[32];
+    url += strncmp(url, "jdbc:", 5) == 0 ? 5 : strncmp(url, "r2dbc:", 6) == 0 ? 6 : 0;
+    const char *end = strstr(url, "://");
+    snprintf(scheme, sizeof scheme, "%.*s", (int)(end ? (size_t)(end - url) : strcspn(url, ":")),
+             url);
+    for (size_t i = 0; i < KAFKA && (end || strncmp(url, "oracle:", 7) == 0); i++)
+        if (import_has_word(scheme, backends[i].schemes) && !strchr(scheme, ' '))
+            return &backends[i];
+    return NULL;
+}
+
+bool host_is_local(const char *host)
+{
+    return strcmp(host, "localhost") == 0 || strncmp(host, "127.", 4) == 0 ||
+           strcmp(host, "0.0.0.0") == 0 || strcmp(host, "host.docker.internal") == 0 ||
+           strcmp(host, "172.17.0.1") == 0;
+}
+
+static bool is_of_kind(const struct compose_service *service, const struct backend *backend)
+{
+    if (backend->part == PART_STAND_IN)
+        return service->part == PART_STAND_IN &&
+               import_has(service->program,
+                          backend == &backends[MONGO] ? "mongo" : "mssql|oracle|database");
+    return service->part == backend->part ||
+           (backend->part == PART_MYSQL && service->part == PART_MARIADB);
+}
+
+/* The likeliest service of this kind: one that publishes the port, or that the caller waits for. */
+static int candidate_of(const struct compose *compose, const struct compose_service *caller,
+                        const struct backend *backend, unsigned long port, bool wants_replica)
+{
+    int best = -1, best_score = 0;
+    for (uint32_t i = 0; i < compose->service_count; i++) {
+        const struct compose_service *other = &compose->services[i];
+        bool is_replica = import_has_word(other->name, "replica|slave|standby");
+        if (!is_of_kind(other, backend) || other->replicas == 0 ||
+            (other->is_outside && (other->host_count > 0 || is_replica != wants_replica)))
+            continue;
+        int score = 8 + (port != 0 && compose_publishes(compose, other, port) ? 8 : 0) +
+                    (compose_uses(caller, i) ? 4 : 0) -
+                    (import_has_word(other->name, "test") ? 6 : 0) - (is_replica != wants_replica);
+        best = score > best_score ? (int)i : best;
+        best_score = score > best_score ? score : best_score;
+    }
+    return best;
+}
+
+int compose_outside_add(struct compose *compose, const char *name, enum compose_part part,
+                        struct source_line source)
+{
+    struct compose_service *added = compose_service_add(compose, name, part, source);
+    if (added)
+        snprintf(added->program, sizeof added->program, "%s", name);
+    return added ? (int)(added - compose->services) : -1;
+}
+
+static int outside_add(struct compose *compose, const struct backend *backend, const char *host,
+                       bool is_replica, struct source_line source)
+{
+    char name[64];
+    snprintf(name, sizeof name, "%s%s", backend->name, is_replica ? "-replica" : "");
+    int place = compose_outside_add(compose, name, backend->part, source);
+    if (place < 0)
+        return -1;
+    struct compose_service *added = &compose->services[place];
+    snprintf(added->program, sizeof added->program, "%s", backend->name);
+    compose_host_add(added, host);
+    return place;
+}
+
+/* A name without a dot can only be resolved inside the deployment, as a placeholder may be. */
+static void backend_use(struct compose *compose, struct compose_service *caller,
+                        const struct backend *backend, const char *text, bool is_replica,
+                        struct source_line source)
+{
+    const struct address address = address_parse(text);
+    bool is_remote = strchr(address.host, '.') && !host_is_local(address.host);
+    int found = compose_find(compose, address.host, strlen(address.host));
+    uint32_t how = USE_NAMES;
+    /* A JDBC URL shows what an image with a name of its own really is. */
+    if (found >= 0 && backend->driver && compose->services[found].part == PART_SERVER &&
+        !compose->services[found].spring && !compose->services[found].jvm)
+        compose->services[found].part = backend->part;
+    if (found < 0 && !is_remote) {
+        found = candidate_of(compose, caller, backend, address.port, is_replica);
+        bool fits = host_is_local(address.host)
+                        ? address.port == 0 ||
+                              (found >= 0 &&
+                               compose_publishes(compose, &compose->services[found], address.port))
+                        : found >= 0 && compose_uses(caller, (uint32_t)found);
+        if (found >= 0 && !compose->services[found].is_outside && !fits) {
+            how |= USE_LIKELY;
+            import_assume(
+                compose->import,
+                TR("%s connects to the service %s in the model, although no address in these files "
+                   "says so.",
+                   "모델에서 %s의 접속 대상은 %s 서비스이지만 파일에 일치하는 주소는 없습니다."),
+                caller->name, compose->services[found].name);
+        }
+    }
+    if (found < 0)
+        found = outside_add(compose, backend, is_remote ? address.host : NULL, is_replica, source);
+    if (found >= 0 && is_replica)
+        compose->services[found].in_replica_url = true;
+    else if (found >= 0)
+        compose->services[found].in_primary_url = true;
+    compose_use_add(compose, caller, found, how, source);
+}
+
+static bool uses_kind(const struct compose *compose, const struct compose_service *service,
+                      const struct backend *backend)
+{
+    for (uint32_t i = 0; i < service->use_count; i++) {
+        const struct compose_service *used = &compose->services[service->uses[i].service];
+        if ((service->uses[i].how & USE_NAMES) &&
+            (is_of_kind(used, backend) ||
+             (backend->part == PART_STORE && used->part == PART_SENTINEL) ||
+             (backend->driver && compose_is_sql(used))))
+            return true;
+    }
+    return false;
+}
+
+/* --- Spring --- */
+
+static bool ends_with(const char *key, const char *suffixes)
+{
+    char suffix[32];
+    while (text_list_next(&suffixes, suffix, sizeof suffix))
+        if (strlen(key) >= strlen(suffix) &&
+            strcmp(key + strlen(key) - strlen(suffix), suffix) == 0)
+            return true;
+    return false;
+}
+
+static const struct backend *backend_of_key(const char *key)
+{
+    if (!ends_with(key, "host nodes address addresses url uri servers brokers") ||
+        import_has(key, "registry|consumerbootstrap"))
+        return NULL;
+    return strstr(key, "redis")    ? &backends[REDIS]
+           : strstr(key, "kafka")  ? &backends[KAFKA]
+           : strstr(key, "rabbit") ? &backends[RABBIT]
+           : strstr(key, "mongo")  ? &backends[MONGO]
+                                   : NULL;
+}
+
+/* Which database it is, when the URL does not say. */
+static const struct backend *backend_of_driver(const struct compose_service *service)
+{
+    static const char *const names[] = {"spring.datasource.driver-class-name",
+                                        "spring.jpa.database-platform",
+                                        "spring.jpa.properties.hibernate.dialect"};
+    char value[PROPERTY_VALUE_BYTES];
+    for (size_t name = 0; name <= sizeof names / sizeof *names; name++)
+        for (size_t i = 0; i <= OTHER_SQL; i++)
+            if (name < sizeof names / sizeof *names
+                    ? import_has(spring_value(service, names[name], value), backends[i].driver)
+                    : spring_depends_on(service, backends[i].driver))
+                return &backends[i];
+    return NULL;
+}
+
+static void property_follow(struct compose *compose, struct compose_service *service,
+                            const struct property *property)
+{
+    char value[PROPERTY_VALUE_BYTES];
+    const char *key = property->key;
+    properties_value(&service->spring->properties, property, value);
+    if (import_has(key, "cors|origin|redirect|password|secret|flyway|liquibase|swagger|springdoc|"
+                        "management|issuer"))
+        return;
+    /* The gateway for Spring Boot 4 reads its routes only below spring.cloud.gateway.server. */
+    const bool is_route =
+        strstr(key, "routes") && (service->spring->version < 400 || !strstr(key, "gatewayroutes"));
+    const uint32_t how = USE_NAMES | (is_route ? USE_ROUTE : 0);
+    const struct backend *backend = backend_of_url(value);
+    /* A variable such as REDIS_HOST means something only through the property that refers to it. */
+    bool is_bound = property->rank != RANK_ENVIRONMENT || strncmp(key, "spring", 6) == 0;
+    if (!is_bound && !backend)
+        return; /* environment_take has already followed the variable. */
+    backend = backend || !is_bound ? backend : backend_of_key(key);
+    if (!backend && is_bound && import_has(key, "datasource|r2dbc") && ends_with(key, "url") &&
+        !import_has(value, ":h2:|:hsqldb:"))
+        backend = backend_of_driver(service);
+    if (backend && (!uses_kind(compose, service, backend) || strstr(key, "datasource"))) {
+        backend_use(compose, service, backend, value,
+                    import_has(key, "read|slave|replica|secondary"), property->source);
+        if (import_has(key, "sentinel|cluster") && service->use_count > 0)
+            compose->services[service->uses[service->use_count - 1].service].has_failover = true;
+    } else if (!compose_hosts_take(compose, service, value, ends_with(key, "host serviceid"), how,
+                                   property->source) &&
+               (!spring_has_sources(service) || compose_is_gateway(service) ||
+                spring_feature(service, FEATURE_HTTP_CLIENT).file) &&
+               strncmp(value, "http", 4) == 0 && host_is_local(address_parse(value).host)) {
+        compose_use_add(compose, service,
+                        compose_app_at_port(compose, service, address_parse(value).port), how,
+                        property->source);
+    }
+    if (backend)
+        compose_variable(service, property->name);
+}
+
+/* Without an address, Spring Boot connects to localhost. */
+static void default_use(struct compose *compose, struct compose_service *service,
+                        const struct backend *backend, struct source_line evidence)
+{
+    if (backend && evidence.file && !uses_kind(compose, service, backend))
+        backend_use(compose, service, backend, "localhost", false, evidence);
+}
+
+static void unsimulated_note(struct compose *compose, const struct compose_service *service)
+{
+    static const char *const names[] = {"spring.mail.host",
+                                        "spring.security.oauth2.resourceserver.jwt.issuer-uri",
+                                        "spring.elasticsearch.uris"};
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+        const struct property *property = properties_find(&service->spring->properties, names[i]);
+        bool is_called = false;
+        for (uint32_t j = 0; property && j < service->use_count; j++)
+            is_called = is_called || (service->uses[j].source.file == property->source.file &&
+                                      service->uses[j].source.line == property->source.line);
+        if (property && !is_called)
+            import_note(compose->import,
+                        TR("Calls from %s to %s (%s:%u) are not simulated.",
+                           "%s 앱의 %s 호출(%s:%u)은 시뮬레이션하지 않습니다."),
+                        service->name, names[i], path_base(property->source.file),
+                        property->source.line);
+    }
+}
+
+/* H2 is in most builds for their tests, but HSQLDB usually serves when there is no URL. */
+static bool has_embedded_database(const struct compose_service *service)
+{
+    char url[PROPERTY_VALUE_BYTES];
+    spring_value(service, "spring.datasource.url", url);
+    return !service->is_outside &&
+           (url[0] ? import_has(url, ":h2:|:hsqldb:") : spring_depends_on(service, "hsqldb"));
+}
+
+static void spring_follow(struct compose *compose, struct compose_service *service)
+{
+    static const struct {
+        enum spring_feature feature;
+        unsigned backend;
+    } clients[] = {{FEATURE_REDIS_TEMPLATE, REDIS},
+                   {FEATURE_REDISSON, REDIS},
+                   {FEATURE_KAFKA_TEMPLATE, KAFKA},
+                   {FEATURE_KAFKA_LISTENER, KAFKA},
+                   {FEATURE_RABBIT_TEMPLATE, RABBIT},
+                   {FEATURE_RABBIT_LISTENER, RABBIT},
+                   {FEATURE_MONGO, MONGO}};
+    const struct properties *properties = &service->spring->properties;
+    /* The database comes first among the calls, and standard keys before the app's own. */
+    for (unsigned pass = 0; pass < 3; pass++)
+        for (uint32_t i = 0; i < properties->active_count; i++) {
+            const char *key = properties->active[i]->key;
+            if (pass == (strncmp(key, "spring", 6) != 0 ? 2 : strstr(key, "datasource") ? 0U : 1U))
+                property_follow(compose, service, properties->active[i]);
+        }
+    if (spring_depends_on(service, "data-jpa|data.jpa|jdbc|mybatis|jooq|r2dbc") &&
+        !has_embedded_database(service))
+        default_use(compose, service, backend_of_driver(service), service->source);
+    for (size_t i = 0; i < sizeof clients / sizeof *clients; i++)
+        if (clients[i].backend != REDIS ||
+            !compose_is_unused_library(compose, service, clients[i].feature))
+            default_use(compose, service, &backends[clients[i].backend],
+                        spring_feature(service, clients[i].feature));
+    if (spring_keeps_sessions_in_redis(service))
+        default_use(compose, service, &backends[REDIS], service->source);
+    compose_sources_follow(compose, service);
+    unsimulated_note(compose, service);
+    if (spring_feature(service, FEATURE_HTTP_CLIENT).file ||
+        spring_feature(service, FEATURE_REDIS_TEMPLATE).file)
+        import_assume(compose->import, "%s",
+                      TR("Code that references a Redis or HTTP client is assumed to run during "
+                         "requests, unless the sources show otherwise. It may actually be unused "
+                         "or run in the background.",
+                         "Redis나 HTTP 클라이언트를 참조하는 코드는 요청 처리 중에 실행된다고 "
+                         "가정합니다(소스에서 아니라고 확인한 경우 제외). 실제로는 쓰이지 않거나 "
+                         "백그라운드에서만 실행될 수도 있습니다."));
+}
+
+void compose_backends_find(struct compose *compose, struct compose_service *service)
+{
+    if (service->spring) {
+        spring_follow(compose, service);
+        return;
+    }
+    for (uint32_t i = 0; i < service->environment.count; i++) {
+        struct variable *row = &service->environment.rows[i];
+        const struct backend *backend = backend_of_url(row->value);
+        const struct address address = address_parse(row->value);
+        if (!backend || !strchr(address.host, '.') || host_is_local(address.host) ||
+            import_has_word(row->name, "TEST"))
+            continue;
+        backend_use(compose, service, backend, row->value, false,
+                    compose_variable_source(service, row));
+        row->read = true;
+    }
+}
+
+/* An nginx may proxy to servers that another file starts, or to the app that runs beside Docker. */
+void compose_upstreams_find(struct compose *compose, struct compose_service *nginx)
+{
+    const struct nginx_site *site = nginx->nginx;
+    uint32_t declared = compose->service_count;
+    for (uint32_t i = 0; i < nginx->use_count; i++)
+        if (nginx->uses[i].how & USE_NAMES)
+            return;
+    for (uint32_t i = 0; i < site->server_count; i++) {
+        const struct source_line source = {site->servers[i].said->file,
+                                           site->servers[i].said->line};
+        const struct address address = address_parse(site->servers[i].address);
+        int found = compose_find(compose, address.host, strlen(address.host));
+        for (uint32_t j = 0; found < 0 && j < declared; j++)
+            if (compose->services[j].spring &&
+                (compose->services[j].is_outside || compose_uses(nginx, j)))
+                found = (int)j;
+        if (found < 0 && nginx->use_count > 0 && declared == compose->service_count)
+            return; /* depends_on names its backends. */
+        const char *name = isalpha((unsigned char)address.host[0]) && !strchr(address.host, '.') &&
+                                   !host_is_local(address.host)
+                               ? address.host
+                               : "upstream";
+        struct compose_service *server =
+            found >= 0 ? &compose->services[found]
+                       : compose_service_add(compose, name, PART_SERVER, source);
+        if (!server)
+            return;
+        compose_host_add(server, address.host);
+        compose_use_add(compose, nginx, (int)(server - compose->services), USE_NAMES, source);
+    }
+}

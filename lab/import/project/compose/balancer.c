@@ -1,0 +1,175 @@
+/*
+ * nginx, HAProxy and the like in a compose file, and Docker's own address for replicas.
+ */
+#include <stdlib.h>
+
+#include "lab/base/files/alloc.h"
+#include "lab/import/project/compose/world.h"
+
+void compose_way_note(struct compose_service *service, const char *name, const char *user)
+{
+    /* A further location or frontend belongs to the same process, so it cannot fail alone. */
+    const char *outer = service->import->component;
+    service->import->component = name;
+    import_flag(service->import, FACT_PLUMBING);
+    import_flag(service->import, FACT_HIDDEN);
+    service->import->component = outer;
+    if (service->way_count == WAYS_MOST)
+        return;
+    snprintf(service->ways[service->way_count].name, PLAN_NAME, "%s", name);
+    service->ways[service->way_count++].user = user;
+}
+
+static bool is_web(const struct compose_service *service)
+{
+    bool serves =
+        service->part == PART_SERVER || (service->part == PART_BALANCER && !service->balances);
+    return service->made > 0 && serves && service->user && !service->background;
+}
+
+/* nginx tries another server after an error, and leaves one alone for 10 s (max_fails=1). */
+static const char *settings_of(const struct compose_service *service)
+{
+    bool haproxy = compose_haproxy_is(service);
+    return haproxy ? "redispatch=no httpchk=no keepalive_timeout=5s"
+                   : "check=no max_fails=1 timeout_connect=1min timeout_server=1min";
+}
+
+/* One balancer for all services that are like the first; how many servers it has. */
+static unsigned group_make(struct compose *compose, struct compose_service *service,
+                           const struct compose_service *first, const char *name,
+                           const char *machine)
+{
+    FILE *to = compose->import->world;
+    unsigned count = 0;
+    fprintf(to, "add balancer %s on %s to=", name, machine);
+    for (uint32_t i = 0; i < service->use_count; i++) {
+        struct compose_service *used = &compose->services[service->uses[i].service];
+        if (!is_web(used) || !compose_are_alike(compose, first, used))
+            continue;
+        used->called = used->behind = true;
+        for (uint32_t j = 0; j < used->made; j++) {
+            if (count < REPLICAS_MOST)
+                fprintf(to, "%s%s", count > 0 ? "," : "", used->names[j]);
+            else
+                compose_left(compose, used->line, used->name,
+                             "a simulated load balancer supports at most 16 servers",
+                             "로드 밸런서 하나에 서버를 최대 16대까지 연결할 수 있습니다");
+            count++;
+        }
+    }
+    fprintf(to, " %s\n", settings_of(service));
+    return count;
+}
+
+/* A balancer for each group of like servers; false: it uses none. */
+static bool groups_make(struct compose *compose, struct compose_service *service, const char *name)
+{
+    char machine[PLAN_NAME], own[PLAN_NAME], longer[2 * PLAN_NAME];
+    bool made = false;
+    for (uint32_t i = 0; i < service->use_count; i++) {
+        const struct compose_service *first = &compose->services[service->uses[i].service];
+        bool again = !is_web(first);
+        for (uint32_t j = 0; j < i && !again; j++)
+            again = is_web(&compose->services[service->uses[j].service]) &&
+                    compose_are_alike(compose, &compose->services[service->uses[j].service], first);
+        if (again)
+            continue;
+        if (!made) {
+            made = true;
+            compose_machine(compose, service, name, machine);
+            group_make(compose, service, first, name, machine);
+            continue;
+        }
+        snprintf(longer, sizeof longer, "%.15s-%.15s", name, first->name);
+        plan_name(compose->plan, own, longer, "lb");
+        group_make(compose, service, first, own, machine);
+        compose_way_note(service, own, "op=http");
+    }
+    if (made)
+        service->user = "op=http";
+    if (made && !service->nginx)
+        compose_left(compose, service->line, service->name,
+                     "no configuration was read, so the load balancer uses defaults",
+                     "설정을 읽지 못해 로드 밸런서에 기본값을 적용했습니다");
+    return made;
+}
+
+/* The same with the machine that they stand on; without a balancer nothing is left of it. */
+static bool haproxy_make(struct compose *compose, struct compose_service *service, const char *name)
+{
+    char machine[PLAN_NAME], *lines = NULL;
+    size_t bytes;
+    FILE *world = compose->import->world;
+    uint32_t names = plan_names(compose->plan);
+    if (!compose_haproxy_is(service))
+        return false;
+    compose->import->world = or_abort(open_memstream(&lines, &bytes));
+    compose_machine(compose, service, name, machine);
+    bool made = compose_haproxy_make(compose, service, name, machine);
+    if (fclose(compose->import->world) != 0)
+        abort();
+    compose->import->world = world;
+    if (made)
+        fputs(lines, world);
+    else
+        plan_names_back(compose->plan, names);
+    free(lines);
+    return made;
+}
+
+bool compose_balancer_make(struct compose *compose, struct compose_service *service,
+                           const char *name)
+{
+    service->balances = compose_nginx_make(compose, service, name) ||
+                        haproxy_make(compose, service, name) || groups_make(compose, service, name);
+    return service->balances;
+}
+
+/* Stands for something that routes connections but is no process of the owner's. */
+static void plumbing_begin(struct compose *compose, const char *kind, const char *name)
+{
+    char machine[PLAN_NAME], host[PLAN_NAME + 8];
+    const char *outer = compose->import->component;
+    snprintf(host, sizeof host, "%.26s-host", name);
+    if (compose->host[0]) {
+        memcpy(machine, compose->host, PLAN_NAME);
+    } else {
+        plan_name(compose->plan, machine, host, "host");
+        fprintf(compose->world, "machine %s\n", machine);
+    }
+    fprintf(compose->world, "add %s %s on %s", kind, name, machine);
+    compose->import->component = name;
+    import_flag(compose->import, FACT_PLUMBING);
+    import_flag(compose->import, FACT_HIDDEN);
+    compose->import->component = outer;
+}
+
+void compose_pods_make(struct compose *compose, struct compose_service *service)
+{
+    char name[PLAN_NAME], longer[PLAN_NAME + 8];
+    snprintf(longer, sizeof longer, "%.27s-svc", service->names[0]);
+    plan_name(compose->plan, service->address, longer, "service");
+    plumbing_begin(compose, "balancer", service->address);
+    fprintf(compose->world, " to=%s check=no retries=0\n", service->names[0]);
+    if (!service->pod->autoscaler[0])
+        return;
+    snprintf(longer, sizeof longer, "%.27s-hpa", service->names[0]);
+    plan_name(compose->plan, name, longer, "hpa");
+    plumbing_begin(compose, "hpa", name);
+    fprintf(compose->world, " target=%s %s\n", service->names[0], service->pod->autoscaler);
+}
+
+/* Others call replicas by one address, and Docker spreads their connections. */
+void compose_address_make(struct compose *compose, struct compose_service *service)
+{
+    FILE *to = compose->world;
+    fprintf(to, tr(compose->import->language,
+                   "# Docker's service address, which distributes requests to the replicas\n",
+                   "# Docker의 서비스 주소입니다. 요청을 레플리카에 분산합니다.\n"));
+    plumbing_begin(compose, "balancer", service->address);
+    fputs(" to=", to);
+    for (uint32_t i = 0; i < service->made; i++)
+        fprintf(to, "%s%s", i > 0 ? "," : "", service->names[i]);
+    fputs(" mode=tcp httpchk=no\n", to);
+}

@@ -1,0 +1,193 @@
+/*
+ * RabbitMQ and Kafka in a compose file: their settings, and which of them are one cluster.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/import/project/compose/world.h"
+
+/* A node that is made already and joined with this one: its cluster's first node; NULL: none. */
+static const struct compose_service *
+cluster_find(const struct compose *compose, struct compose_service *service,
+             bool (*joined)(const struct compose *, uint32_t, uint32_t))
+{
+    uint32_t place = (uint32_t)(service - compose->services);
+    for (uint32_t i = 0; i < compose->service_count && !service->group; i++)
+        if (i != place && compose->services[i].part == service->part &&
+            compose->services[i].made > 0 && joined(compose, place, i))
+            service->group = compose->services[i].group;
+    if (service->made > 0 && service->group == place + 1)
+        return service->part == PART_LOG || joined(compose, place, place)
+                   ? service
+                   : NULL; /* its own replicas */
+    service->group = service->group ? service->group : place + 1;
+    return service->group == place + 1 ? NULL : &compose->services[service->group - 1];
+}
+
+/* --- RabbitMQ --------------------------------------------------------------------------------- */
+
+/* Do its variables, its script or its files say that it clusters with that node? */
+static bool queue_names(const struct compose *compose, const struct compose_service *service,
+                        uint32_t other)
+{
+    bool named = import_has(service->command, "cluster") &&
+                 compose_is_named(compose, service->command, other);
+    for (uint32_t i = 0; i < service->environment.count; i++) {
+        struct variable *row = &service->environment.rows[i];
+        if ((import_has(row->name, "CLUSTER|JOIN") || import_has(row->value, "cluster")) &&
+            compose_is_named(compose, row->value, other))
+            named = row->read = true;
+    }
+    for (uint32_t i = 0; i < 2 * service->mount_count && !named; i++) {
+        struct compose_mount *mount = &service->mounts[i / 2];
+        char pattern[1024];
+        bool read = mount->read;
+        snprintf(pattern, sizeof pattern, "%s%s", mount->target, i % 2 ? "/*.conf*" : "");
+        char *text = compose_mounted_text(service, pattern);
+        named = import_has(text, "cluster_formation|cluster_nodes|join_cluster") &&
+                compose_is_named(compose, text, other);
+        mount->read = read || named;
+        free(text);
+    }
+    return named;
+}
+
+static bool queues_joined(const struct compose *compose, uint32_t one, uint32_t other)
+{
+    return queue_names(compose, &compose->services[one], other) ||
+           queue_names(compose, &compose->services[other], one);
+}
+
+static void queue_line_take(struct given *given, uint32_t line, const char *name, const char *value)
+{
+    char number[32];
+    snprintf(number, sizeof number, "%.24s%s", value, strcmp(name, "heartbeat") == 0 ? "s" : "ms");
+    if (strcmp(name, "heartbeat") == 0 || strcmp(name, "consumer_timeout") == 0)
+        given_take(given, line, name, number);
+    else if (strcmp(name, "vm_memory_high_watermark.relative") == 0)
+        given_take(given, line, "vm_memory_high_watermark", value);
+    else if (strcmp(name, "disk_free_limit.absolute") == 0)
+        given_take(given, line, "disk_free_limit", value);
+    else if (strcmp(name, "default_queue_type") == 0)
+        given_take(given, line, "type", value);
+    else if (strncmp(name, "cluster_formation.classic_config", 32) != 0)
+        given_take(given, line, name, value);
+}
+
+static void queue_text_take(struct given *given, const char *text)
+{
+    given_lines(given, text, NULL, queue_line_take);
+}
+
+void compose_queue_make(struct compose *compose, struct compose_service *service, const char *name)
+{
+    static const char *const files[] = {"/etc/rabbitmq/rabbitmq.conf",
+                                        "/etc/rabbitmq/conf.d/*.conf",
+                                        "/bitnami/rabbitmq/conf/custom.conf"};
+    struct given given = compose_given(compose, KIND_RABBITMQ);
+    const struct compose_service *first = cluster_find(compose, service, queues_joined);
+    compose_variables_take(service, "RABBITMQ_", &given);
+    for (size_t i = 0; i < sizeof files / sizeof *files; i++)
+        compose_files_take(compose, service, files[i], &given, queue_text_take);
+    compose_part_begin(compose, service, "rabbitmq", name);
+    if (first)
+        fprintf(compose->import->world, " join=%s", first->address);
+    else
+        service->user = "op=publish confirms=yes";
+    given_put(&given);
+    fputc('\n', compose->import->world);
+    variables_free(&given.values);
+}
+
+/* --- Kafka ------------------------------------------------------------------------------------ */
+
+/* KAFKA_CFG_NAME of Bitnami's image, or KAFKA_NAME; "": it is not set. */
+static const char *variable(const struct compose_service *service, const char *name)
+{
+    char whole[96];
+    snprintf(whole, sizeof whole, "KAFKA_CFG_%s", name);
+    const char *value = compose_variable(service, whole);
+    snprintf(whole, sizeof whole, "KAFKA_%s", name);
+    value = value ? value : compose_variable(service, whole);
+    return value ? value : "";
+}
+
+/* Two lists of voters or ZooKeepers that have an address in common, under the same root. */
+static bool lists_meet(const char *one, const char *other)
+{
+    char word[128], other_word[128];
+    if (strcmp(one + strcspn(one, "/"), other + strcspn(other, "/")) != 0)
+        return false;
+    while (text_list_next(&one, word, sizeof word))
+        for (const char *list = other; text_list_next(&list, other_word, sizeof other_word);) {
+            word[strcspn(word, "/")] = other_word[strcspn(other_word, "/")] = 0;
+            if (strcmp(word, other_word) == 0 && !import_has(word, "localhost|127.0.0.1"))
+                return true;
+        }
+    return false;
+}
+
+static bool logs_joined(const struct compose *compose, uint32_t one, uint32_t other)
+{
+    static const char *const names[] = {"CONTROLLER_QUORUM_VOTERS",
+                                        "CONTROLLER_QUORUM_BOOTSTRAP_SERVERS", "ZOOKEEPER_CONNECT"};
+    const struct compose_service *a = &compose->services[one], *b = &compose->services[other];
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+        if (lists_meet(variable(a, names[i]), variable(b, names[i])))
+            return true;
+    return strstr(a->command, "--seeds") &&
+           compose_is_named(compose, strstr(a->command, "--seeds"), other); /* Redpanda */
+}
+
+/* Of two for one parameter the later counts, as in Kafka. */
+static const struct {
+    const char *variable, *parameter, *unit;
+} log_settings[] = {{"NUM_PARTITIONS", "partitions", ""},
+                    {"DEFAULT_REPLICATION_FACTOR", "replication.factor", ""},
+                    {"MIN_INSYNC_REPLICAS", "min.insync.replicas", ""},
+                    {"MESSAGE_MAX_BYTES", "message.max.bytes", ""},
+                    {"UNCLEAN_LEADER_ELECTION_ENABLE", "unclean.leader.election.enable", ""},
+                    {"LOG_RETENTION_HOURS", "retention", "h"},
+                    {"LOG_RETENTION_MINUTES", "retention", "min"},
+                    {"LOG_RETENTION_MS", "retention", "ms"},
+                    {"REPLICA_LAG_TIME_MAX_MS", "replica.lag.time.max", "ms"},
+                    {"BROKER_SESSION_TIMEOUT_MS", "broker.session.timeout", "ms"}};
+
+static void log_settings_take(const struct compose *compose, const struct compose_service *service,
+                              const struct compose_service *first, struct given *given)
+{
+    for (size_t i = 0; i < sizeof log_settings / sizeof *log_settings; i++) {
+        const char *value = variable(service, log_settings[i].variable);
+        bool ever = strcmp(value, "-1") == 0 && strcmp(log_settings[i].parameter, "retention") == 0;
+        char words[64];
+        snprintf(words, sizeof words, "%.40s%s", value, log_settings[i].unit);
+        if (value[0] && !first)
+            given_take(given, service->line, log_settings[i].parameter, ever ? "36500d" : words);
+        else if (value[0] && strcmp(value, variable(first, log_settings[i].variable)) != 0)
+            compose_left(compose, service->line, log_settings[i].parameter,
+                         "the whole cluster uses the first broker's value",
+                         "클러스터 전체에 첫 번째 브로커의 값을 적용합니다");
+    }
+}
+
+void compose_log_make(struct compose *compose, struct compose_service *service, const char *name)
+{
+    if (strcmp(variable(service, "PROCESS_ROLES"), "controller") == 0) {
+        compose_left(compose, service->line, service->name,
+                     "the simulated brokers also act as controllers",
+                     "시뮬레이션에서는 브로커가 컨트롤러를 겸합니다");
+        service->none = true;
+        return;
+    }
+    struct given given = compose_given(compose, KIND_KAFKA);
+    const struct compose_service *first = cluster_find(compose, service, logs_joined);
+    log_settings_take(compose, service, first, &given);
+    compose_part_begin(compose, service, "kafka", name);
+    if (first)
+        fprintf(compose->import->world, " join=%s", first->address);
+    else
+        service->user = "op=produce";
+    given_put(&given);
+    fputc('\n', compose->import->world);
+    variables_free(&given.values);
+}

@@ -1,0 +1,468 @@
+/*
+ * A compose file becomes a world: a machine for each service, with the part that its image is.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/base/errors.h"
+#include "lab/base/words/secrets.h"
+#include "lab/cli/batch.h"
+#include "lab/import/project/spring/applications.h"
+#include "lab/import/project/compose/world.h"
+
+#define CLIENTS_MOST 8u
+#define TR(en, ko)   tr(compose->import->language, en, ko)
+
+bool compose_is(const struct import *import)
+{
+    const char *at = import->text, *line;
+    size_t bytes;
+    while ((line = import_line(&at, &bytes)) != NULL) {
+        size_t blanks = strspn(line, " \t");
+        if (strncmp(line, "services:", 9) == 0 || strncmp(line, "include:", 8) == 0)
+            return true;
+        if (blanks > 0 && (strncmp(line + blanks, "image: ", 7) == 0 ||
+                           strncmp(line + blanks, "build: ", 7) == 0))
+            return true;
+    }
+    return false;
+}
+
+bool compose_is_overlay(const char *text)
+{
+    const char *at = strstr(text, "services:"), *line;
+    size_t bytes, indent = 0;
+    bool has_image = true;
+    for (at = at ? at + strcspn(at, "\n") : ""; (line = import_line(&at, &bytes)) != NULL;) {
+        size_t blanks = strspn(line, " ");
+        if (blanks >= bytes || line[blanks] == '#')
+            continue;
+        indent = indent ? indent : blanks;
+        if (blanks == 0 || (blanks == indent && !has_image))
+            break;
+        has_image = (has_image && blanks != indent) || memmem(line, bytes, "image:", 6) ||
+                    memmem(line, bytes, "build:", 6) || memmem(line, bytes, "extends:", 8) ||
+                    memmem(line, bytes, "<<:", 3);
+    }
+    return !has_image;
+}
+
+bool spring_config_is(const struct import *import)
+{
+    const char *text = import->text;
+    if (import_has(text, " image: | build:"))
+        return false;
+    return spring_is_config_name(path_base(import->file)) || strncmp(text, "spring", 6) == 0 ||
+           import_has(text, "\nspring:|\nspring.");
+}
+
+/* --- what has no place --------------------------------------------------------------------------
+ */
+
+/* Names of one service that stand together in one comment. */
+struct names {
+    char words[200];
+    struct text text;
+    size_t begin;
+    unsigned more; /* that found no room */
+};
+
+static void names_begin(struct names *names, const struct compose_service *service)
+{
+    names->text = TEXT(names->words);
+    names->more = 0;
+    text_clear(&names->text);
+    text_add_bytes(&names->text, service->name, strnlen(service->name, 40));
+    names->begin = names->text.used;
+}
+
+static void names_add(struct names *names, const char *name)
+{
+    if (names->text.used + strlen(name) + 16 > sizeof names->words) {
+        names->more++;
+        return;
+    }
+    text_add(&names->text, names->text.used == names->begin ? ": " : " ");
+    text_add_bytes(&names->text, name, name_length(name));
+}
+
+static void names_left(struct names *names, const struct compose *compose,
+                       const struct compose_service *service, const char *en, const char *ko)
+{
+    if (names->more > 0)
+        text_printf(&names->text, " +%u", names->more);
+    if (names->text.used > names->begin)
+        compose_left(compose, service->line, names->words, en, ko);
+    names_begin(names, service);
+}
+
+static bool is_read(const struct compose_service *service, const char *key)
+{
+    static const char *const keys[] = {
+        "image",   "build",     "environment",    "depends_on",        "links",          "deploy",
+        "scale",   "ports",     "expose",         "hostname",          "extends",        "cpus",
+        "volumes", "profiles",  "container_name", "mem_limit",         "env_file",       "restart",
+        "configs", "<<",        "replicas",       "resources",         "restart_policy", "limits",
+        "memory",  "condition", "max_attempts",   "stop_grace_period", "tmpfs"};
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+        if (strcmp(keys[i], key) == 0)
+            return true;
+    bool takes_flags = service->part == PART_STORE || service->part == PART_SENTINEL ||
+                       (compose_is_sql(service) && service->part != PART_BOUNCER);
+    return takes_flags && (strcmp(key, "command") == 0 || strcmp(key, "entrypoint") == 0);
+}
+
+/* With those of the maps that it merges, and those below `deploy`. */
+static void keys_add(const struct compose *compose, const struct compose_service *service,
+                     yaml_value map, unsigned depth, struct names *names)
+{
+    const struct yaml *yaml = compose->yaml;
+    for (yaml_value i = yaml_first(yaml, map); i && depth < 8; i = yaml_next(yaml, i)) {
+        const char *key = yaml_key(yaml, i);
+        if (!key || import_has_word(key, "<<|deploy|resources|limits|restart_policy"))
+            keys_add(compose, service, i, depth + 1, names);
+        else if (!is_read(service, key) && !import_has_word(names->words + names->begin, key))
+            names_add(names, key);
+    }
+}
+
+/* One comment each names the keys, the variables and the files of a service that change nothing. */
+static void service_left(const struct compose *compose, const struct compose_service *service)
+{
+    struct names names;
+    const char *before = service_enter(compose, service);
+    names_begin(&names, service);
+    for (uint32_t i = 0; i < service->level_count; i++)
+        keys_add(compose, service, service->levels[i], 0, &names);
+    names_left(&names, compose, service, "these keys are not simulated",
+               "시뮬레이션하지 않는 키입니다");
+    for (uint32_t i = 0; i < service->environment.count; i++) {
+        const struct variable *row = &service->environment.rows[i];
+        if (!row->read && row->value[0] &&
+            variables_find(&service->environment, row->name) == row->value)
+            names_add(&names, row->name);
+    }
+    names_left(&names, compose, service, "these environment variables are not simulated",
+               "시뮬레이션하지 않는 환경 변수입니다");
+    for (uint32_t i = 0; i < service->mount_count; i++)
+        if (!service->mounts[i].read && !service->mounts[i].copied)
+            names_add(&names, service->mounts[i].target);
+    names_left(&names, compose, service, "no settings were read from these mounts",
+               "이 마운트에서는 설정을 읽지 않았습니다");
+    document_leave(compose, before);
+}
+
+/* `docker compose up` lays NAME.override.yml over the file by itself. */
+static void override_left(const struct compose *compose)
+{
+    const char *file = compose->import->file, *dot = strrchr(file, '.');
+    char path[4096];
+    snprintf(path, sizeof path, "%.*s.override%s", dot ? (int)(dot - file) : 0, file,
+             dot ? dot : "");
+    if (dot && import_is_file(compose->import, path) &&
+        !variables_find(&compose->import->more_files, path))
+        compose_left(compose, 1, path, "not read; to merge both files, name it after this one",
+                     "읽지 않았습니다. 두 파일을 합치려면 이 파일 뒤에 함께 지정하세요");
+}
+
+static void top_left(const struct compose *compose)
+{
+    override_left(compose);
+    yaml_value root = yaml_root(compose->yaml);
+    for (yaml_value i = yaml_first(compose->yaml, root); i; i = yaml_next(compose->yaml, i)) {
+        const char *key = yaml_key(compose->yaml, i);
+        if (key && strcmp(key, "networks") == 0)
+            compose_left(
+                compose, yaml_line(compose->yaml, i), key,
+                "networks are not simulated; all hosts can reach each other",
+                "네트워크 분리는 시뮬레이션하지 않습니다. 모든 호스트가 서로 통신할 수 있습니다");
+    }
+}
+
+/* --- who comes from outside
+ * ----------------------------------------------------------------------- */
+
+static bool is_web(const struct compose_service *service)
+{
+    return service->made > 0 && service->user &&
+           (service->part == PART_SERVER || service->part == PART_BALANCER);
+}
+
+/* A ready-made image that nothing uses and that uses nothing is a tool, whatever its ports. */
+static bool is_isolated(const struct compose_service *service)
+{
+    return service->value && !service->context && !service->spring && service->use_count == 0 &&
+           service->part == PART_SERVER;
+}
+
+/* Visitors go where a port is published, but not around a balancer. */
+static bool is_door(const struct compose *compose, const struct compose_service *service)
+{
+    bool has_better = false;
+    for (uint32_t i = 0; i < compose->service_count && is_isolated(service); i++)
+        has_better =
+            has_better || (is_web(&compose->services[i]) && compose->services[i].published &&
+                           !is_isolated(&compose->services[i]));
+    return is_web(service) && service->published && !service->behind && !has_better &&
+           (service->called || !service->at_start) &&
+           !(service->spring && (service->background || compose_is_registry(service)));
+}
+
+/* What the file is there for: its doors; without any the services that nobody calls; without those
+ * what keeps data.  A queue that no server publishes to gets its messages from a client. */
+static bool is_entry(const struct compose *compose, const struct compose_service *service,
+                     bool has_door, bool has_web)
+{
+    if (service->made == 0 || !service->user)
+        return false;
+    if (service->part == PART_QUEUE || service->part == PART_LOG)
+        return !service->called && (!has_web || service->has_consumer);
+    if (has_door)
+        return is_door(compose, service);
+    if (is_web(service))
+        return !service->called && !service->at_start && !service->background;
+    return !has_web && !service->called;
+}
+
+/* The first visitors are most of the traffic, so that what they need is what all depends on. */
+static void client_put(struct compose *compose, const char *way, const char *does)
+{
+    char words[1200], name[PLAN_NAME], machine[PLAN_NAME];
+    bool web = strcmp(does, "op=http") == 0;
+    const char *rate = compose->has_visitors ? "20/s" : "200/s";
+    const char *assumed =
+        import_has(does, "op=publish|op=produce") ? "publisher" : "assumed-client";
+    snprintf(words, sizeof words, "%s %s rate=%s", way, does, rate);
+    compose->has_visitors = compose->has_visitors || web;
+    plan_name(compose->plan, name,
+              web                        ? "visitors"
+              : compose->import->project ? assumed
+                                         : "orders",
+              "client");
+    if (!web)
+        import_assume(
+            compose->import,
+            TR("The client %s is not in the files. Its workload is assumed to be %s, at a default "
+               "rate of %s.",
+               "%s 클라이언트는 파일에 없습니다. %s 부하를 가정하며, 기본 요청량은 %s입니다."),
+            name, does, rate);
+    plan_name(compose->plan, machine, web ? "users" : "app-host", "client-host");
+    import_client_as(compose->import, name, machine, words);
+}
+
+/* A client names the routes of the gateway that its requests reach. */
+static const char *mix_of(const struct compose *compose, const struct compose_service *service)
+{
+    for (uint32_t i = 0; service->balances && i < service->use_count; i++)
+        if (compose->services[service->uses[i].service].behind)
+            return compose->services[service->uses[i].service].mix;
+    return service->mix;
+}
+
+/* One for each way in that the service has. */
+static void client_make(struct compose *compose, uint32_t place)
+{
+    struct compose_service *service = &compose->services[place];
+    char words[1024];
+    service->has_client = true;
+    if (compose->import->clients >= CLIENTS_MOST) {
+        compose_left(compose, service->line, service->name,
+                     "no client was added, because the limit is 8 clients",
+                     "한도(8개)에 도달해 클라이언트를 추가하지 않았습니다");
+        return;
+    }
+    struct text way = TEXT_CLEARED(words);
+    compose_way_add(compose, place, "to", &way);
+    if (mix_of(compose, service)[0])
+        text_printf(&way, " route=%s", mix_of(compose, service));
+    client_put(compose, words + 1, service->user);
+    for (uint32_t i = 0;
+         i < compose->service_count && (service->part == PART_LOG || service->part == PART_QUEUE);
+         i++) {
+        const struct compose_service *app = &compose->services[i];
+        const struct source_line template = spring_feature(
+            app, service->part == PART_LOG ? FEATURE_KAFKA_TEMPLATE : FEATURE_RABBIT_TEMPLATE);
+        if (app->background && template.file)
+            import_assume(compose->import,
+                          TR("A simulated client publishes to %s in place of the background jobs "
+                             "of %s (%s:%u).",
+                             "%s에는 가상의 클라이언트가 %s의 백그라운드 작업(%s:%u) 대신 메시지를 "
+                             "발행합니다."),
+                          service->name, app->name,
+                          import_short_path(compose->import, template.file), template.line);
+    }
+    for (uint32_t i = 0; i < service->way_count && compose->import->clients < CLIENTS_MOST; i++) {
+        snprintf(words, sizeof words, "to=%s", service->ways[i].name);
+        client_put(compose, words, service->ways[i].user);
+    }
+}
+
+/* The main door comes first: a balancer or a gateway, then other servers, then a project's admin
+ * apps, then the rest. */
+static unsigned rank_of(const struct compose_service *service)
+{
+    if (!is_web(service))
+        return 3;
+    if (service->import->project && import_has_word(service->name, "admin|backoffice"))
+        return 2;
+    return service->balances ||
+                   (!service->called && import_has_word(service->name, "gateway|frontend|front"))
+               ? 0
+               : 1;
+}
+
+/* Its callers may have its address in their own files. */
+static void uncalled_left(const struct compose *compose, const struct compose_service *service)
+{
+    const char *before = service_enter(compose, service);
+    bool is_idle = service->made > 0 && service->user && !service->called && !service->at_start &&
+                   !service->background && !service->has_client;
+    bool has_caller = is_web(service) || service->has_consumer;
+    for (uint32_t i = 0; i < compose->service_count; i++)
+        has_caller = has_caller ||
+                     (compose->services[i].background &&
+                      compose_uses(&compose->services[i], (uint32_t)(service - compose->services)));
+    if (is_idle && !has_caller && compose->import->project)
+        import_note(compose->import,
+                    TR("No caller of %s was found, so its failure does not affect any simulated "
+                       "request. Only Java and Kotlin source code is scanned for addresses. If a "
+                       "server X uses it, add this to outage.lab: set X %s=%s",
+                       "%s의 호출자를 찾지 못해 장애가 나도 요청에 영향이 없는 것으로 나옵니다. "
+                       "Java와 Kotlin 이외의 코드에 있는 주소는 읽지 않습니다. 서버 X가 사용한다면 "
+                       "outage.lab에 추가하세요: set X %s=%s"),
+                    service->address,
+                    service->part == PART_LOG || service->part == PART_QUEUE ? "publish" : "calls",
+                    service->address);
+    else if (is_idle)
+        compose_left(
+            compose, service->line, service->name,
+            "receives no requests in the model; if a server calls it, add it to that server's "
+            "calls=",
+            "시뮬레이션에서 이 서비스로 오는 요청이 없습니다. 호출하는 서버가 있다면 그 서버의 "
+            "calls=에 "
+            "추가하세요");
+    document_leave(compose, before);
+}
+
+/* Where every part is used by another, the first that somebody could come to. */
+static void clients_make(struct compose *compose)
+{
+    bool has_door = false, has_web = false;
+    for (uint32_t i = 0; i < compose->service_count; i++) {
+        const struct compose_service *service = &compose->services[i];
+        has_door = has_door || is_door(compose, service);
+        has_web = has_web || (is_web(service) && !service->background);
+    }
+    for (unsigned rank = 0; rank < 4; rank++)
+        for (uint32_t i = 0; i < compose->service_count; i++)
+            if (rank_of(&compose->services[i]) == rank &&
+                is_entry(compose, &compose->services[i], has_door, has_web))
+                client_make(compose, i);
+    for (uint32_t i = 0; i < compose->service_count && compose->import->clients == 0; i++)
+        if (compose->services[i].made > 0 && compose->services[i].user)
+            client_make(compose, i);
+    for (uint32_t i = 0; i < compose->service_count; i++)
+        uncalled_left(compose, &compose->services[i]);
+}
+
+/* --- the world -------------------------------------------------------------------------------- */
+
+/* Stores come first: a server has to know their clusters and Sentinels. */
+static void parts_make(struct compose *compose)
+{
+    for (uint32_t i = 0; i < compose->service_count; i++)
+        if (compose->services[i].part == PART_STORE || compose->services[i].part == PART_SENTINEL)
+            compose_make(compose, i);
+    compose_clusters_make(compose);
+    for (uint32_t i = 0; i < compose->service_count; i++)
+        compose_make(compose, i);
+    for (uint32_t i = 0; i < compose->service_count; i++) {
+        compose_standbys_put(compose, i);
+        compose_consumer_assume(compose, i);
+    }
+    if (compose->monitor)
+        compose_alerts_make(compose, compose->monitor);
+}
+
+static void host_make(struct compose *compose)
+{
+    struct import *import = compose->import;
+    uint32_t containers = 0;
+    for (uint32_t i = 0; i < compose->service_count; i++)
+        containers += compose->services[i].value && compose->services[i].part != PART_BESIDE
+                          ? compose->services[i].replicas
+                          : 0;
+    if (!import->one_host || containers == 0)
+        return;
+    plan_name(compose->plan, compose->host, "docker-host", "host");
+    fprintf(import->world, "machine %s ram=%uGiB\n", compose->host,
+            containers < 256 ? 4 * containers : 1024);
+    import->component = compose->host;
+    yaml_value services = yaml_at(compose->yaml, yaml_root(compose->yaml), "services");
+    import_fact(
+        import, FACT_COMPONENT, NULL,
+        (struct source_line){import->file, services ? yaml_line(compose->yaml, services) : 1}, "%s",
+        "Docker");
+    import->component = NULL;
+}
+
+/* If every service has a profile, the user has to choose one. */
+static void nothing_made(struct compose *compose)
+{
+    for (uint32_t i = 0; i < compose->service_count; i++) {
+        const struct compose_service *service = &compose->services[i];
+        const char *profile = yaml_text(
+            compose->yaml, yaml_first(compose->yaml, compose_at(compose, service, "profiles")));
+        if (profile) {
+            import_refuse(compose->import, service->line, ERROR_COMPOSE_PROFILES, profile);
+            return;
+        }
+    }
+    import_empty(compose->import, "services: {cache: {image: redis}}");
+}
+
+void compose_import_from(struct import *import, void (*read)(struct compose *compose))
+{
+    struct compose compose;
+    struct plan *plan = plan_open(import);
+    bool made = false;
+    if (import->name || import->machine) {
+        batch_usage(import->name ? "--name" : "--on", "import", import->language);
+        import->wrong++;
+    }
+    if (compose_read(&compose, import, plan, read)) {
+        host_make(&compose);
+        parts_make(&compose);
+        for (uint32_t i = 0; i < compose.service_count; i++) {
+            if (compose.services[i].made > 0)
+                service_left(&compose, &compose.services[i]);
+            made = made || compose.services[i].made > 0;
+        }
+        top_left(&compose);
+        clients_make(&compose);
+        if (!made && import->wrong == 0)
+            nothing_made(&compose);
+    }
+    compose_free(&compose);
+    plan_close(plan);
+}
+
+void compose_import(struct import *import)
+{
+    compose_import_from(import, NULL);
+}
+
+/* Without a deployment file, the apps and their backends are all that there is. */
+static void apps_only(struct compose *compose)
+{
+    const struct import *import = compose->import;
+    bool is_yaml = strstr(import->text, "spring:") || import_has(import->file, ".yml|.yaml");
+    if (import->text[0])
+        compose->lone_properties = is_yaml ? "application.yml" : "application.properties";
+    compose_reserve(compose, 0);
+}
+
+void spring_config_import(struct import *import)
+{
+    compose_import_from(import, apps_only);
+}

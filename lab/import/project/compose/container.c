@@ -1,0 +1,128 @@
+/*
+ * The variables that a compose file gives to a service's container.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/import/project/compose/file.h"
+#include "lab/import/common/quotes.h"
+
+#define MERGES_MOST 8u
+
+/* One whose value is not said comes from where the file's own ${NAME} come from. */
+static void variable_take(const struct compose *compose, struct variables *to, yaml_value item,
+                          const char *name, const char *value)
+{
+    if (yaml_merge_of(compose->yaml, item) == YAML_RESETS) {
+        for (uint32_t i = 0; i < to->count; i++)
+            if (strcmp(to->rows[i].name, name) == 0)
+                to->rows[i].name[0] = to->rows[i].value[0] = 0;
+        return;
+    }
+    if (!value)
+        value = variables_find(document_of(compose, item)->variables, name);
+    if (!value)
+        return;
+    variables_add(to, name, value);
+    to->rows[to->count - 1].file = document_of(compose, item)->path;
+    to->rows[to->count - 1].line = yaml_line(compose->yaml, item);
+}
+
+/* A map, with those that it merges, or a list of NAME=VALUE. */
+static void environment_read(const struct compose *compose, struct variables *to,
+                             yaml_value environment, unsigned merges)
+{
+    const struct yaml *yaml = compose->yaml;
+    bool map = yaml_is_map(yaml, environment);
+    for (yaml_value i = yaml_first(yaml, environment); i && map; i = yaml_next(yaml, i)) {
+        if (strcmp(yaml_key(yaml, i), "<<") != 0 || merges == MERGES_MOST)
+            continue;
+        if (yaml_is_map(yaml, i))
+            environment_read(compose, to, i, merges + 1);
+        /* The first map of a list wins, so it is read last. */
+        for (yaml_value done = 0; yaml_is_list(yaml, i) && done != yaml_first(yaml, i);) {
+            yaml_value j = yaml_first(yaml, i);
+            while (yaml_next(yaml, j) != done)
+                j = yaml_next(yaml, j);
+            environment_read(compose, to, j, merges + 1);
+            done = j;
+        }
+    }
+    for (yaml_value i = yaml_first(yaml, environment); i; i = yaml_next(yaml, i)) {
+        const char *text = yaml_text(yaml, i), *sign = text && !map ? strchr(text, '=') : NULL;
+        char name[128];
+        if (map && strcmp(yaml_key(yaml, i), "<<") != 0)
+            variable_take(compose, to, i, yaml_key(yaml, i), text);
+        if (map || !text)
+            continue;
+        snprintf(name, sizeof name, "%.*s", (int)strcspn(text, "="), text);
+        variable_take(compose, to, i, name, sign ? sign + 1 : NULL);
+    }
+}
+
+/* FILE, or {path: FILE, required: false, format: raw}. */
+static void env_file_read(struct compose *compose, struct compose_service *service, yaml_value file)
+{
+    const struct yaml *yaml = compose->yaml;
+    bool map = yaml_is_map(yaml, file);
+    const char *named = yaml_text(yaml, map ? yaml_at(yaml, file, "path") : file);
+    const char *required = map ? yaml_text(yaml, yaml_at(yaml, file, "required")) : NULL;
+    bool silent = required && strcmp(required, "false") == 0;
+    if (!named)
+        return;
+    char *path = document_path(compose, file, named);
+    char *text = path ? document_text(compose, file, service->name, path, silent) : NULL;
+    if (!path && !silent)
+        document_missing(compose, file, service->name, named);
+    if (text) {
+        struct variables *environment = &service->environment;
+        uint32_t first = environment->count;
+        /* The shell and .env fill in the file's own ${NAME}. */
+        environment->outer = document_of(compose, file)->variables;
+        environment->shell = true;
+        typographic_quotes_strip_lines(compose->import, (struct source_line){path, 1}, text);
+        variables_read(environment, text);
+        environment->outer = NULL;
+        environment->shell = false;
+        variables_add(&compose->env_files, path, "");
+        for (uint32_t i = first; i < environment->count; i++)
+            environment->rows[i].file = compose->env_files.rows[compose->env_files.count - 1].name;
+    } else {
+        service->unread_variables =
+            (struct source_line){document_of(compose, file)->path, yaml_line(yaml, file)};
+    }
+    free(text);
+    free(path);
+}
+
+void container_read(struct compose *compose, struct compose_service *service)
+{
+    const struct yaml *yaml = compose->yaml;
+    for (uint32_t i = compose_levels(compose, service, "env_file"); i > 0; i--) {
+        yaml_value files = yaml_at(yaml, service->levels[i - 1], "env_file");
+        bool list = files && yaml_is_list(yaml, files);
+        if (files && !list)
+            env_file_read(compose, service, files);
+        for (yaml_value j = list ? yaml_first(yaml, files) : 0; j; j = yaml_next(yaml, j))
+            env_file_read(compose, service, j);
+    }
+    for (uint32_t i = compose_levels(compose, service, "environment"); i > 0; i--) {
+        yaml_value environment = yaml_at(yaml, service->levels[i - 1], "environment");
+        if (environment)
+            environment_read(compose, &service->environment, environment, 0);
+    }
+}
+
+const char *compose_variable(const struct compose_service *service, const char *name)
+{
+    for (uint32_t i = 0; i < service->environment.count; i++)
+        if (strcmp(service->environment.rows[i].name, name) == 0)
+            service->environment.rows[i].read = true;
+    return variables_find(&service->environment, name);
+}
+
+struct source_line compose_variable_source(const struct compose_service *service,
+                                           const struct variable *variable)
+{
+    return variable->file ? (struct source_line){variable->file, variable->line} : service->source;
+}

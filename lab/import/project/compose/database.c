@@ -1,0 +1,309 @@
+/*
+ * PostgreSQL, MySQL, MariaDB and PgBouncer in a compose file: what their commands, their variables
+ * and their files say, and who copies whom.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/import/project/compose/world.h"
+
+/* --- settings --------------------------------------------------------------------------------- */
+
+static void files_take(const struct compose *compose, const struct compose_service *service,
+                       struct given *given)
+{
+    static const char *const postgres[] = {
+        "/var/lib/postgresql/data/postgresql.conf",     "/bitnami/postgresql/conf/postgresql.conf",
+        "/opt/bitnami/postgresql/conf/postgresql.conf", "/bitnami/postgresql/conf/conf.d/*.conf",
+        "/opt/bitnami/postgresql/conf/conf.d/*.conf",   NULL};
+    static const char *const mysql[] = {"/etc/my.cnf",
+                                        "/etc/mysql/my.cnf",
+                                        "/etc/my.cnf.d/*.cnf",
+                                        "/etc/mysql/mariadb.conf.d/*.cnf",
+                                        "/etc/mysql/conf.d/*.cnf",
+                                        "/etc/mysql/mysql.conf.d/*.cnf",
+                                        "/opt/bitnami/mysql/conf/my*.cnf",
+                                        "/opt/bitnami/mariadb/conf/my*.cnf",
+                                        NULL};
+    static const char *const options[] = {
+        "config_file=", "config-file=", "defaults-file=", "defaults-extra-file="};
+    for (const char *const *at = service->part == PART_POSTGRES ? postgres : mysql; *at; at++)
+        compose_files_take(compose, service, *at, given, database_text_take);
+    for (size_t i = 0; i < sizeof options / sizeof *options; i++) {
+        const char *at = strstr(service->command, options[i]);
+        char path[512];
+        if (at &&
+            sscanf(at + strlen(options[i]) + strspn(at + strlen(options[i]), "'\""),
+                   "%511[^ '\"\n]", path) == 1 &&
+            !compose_files_take(compose, service, path, given, database_text_take))
+            free(compose_config_read(compose, service, NULL));
+    }
+}
+
+/* -c NAME=VALUE and -N COUNT of postgres; --NAME=VALUE, --NAME VALUE and --NAME of all. */
+static void flags_take(struct given *given, const struct flag *flags, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++) {
+        const char *word = flags[i].words, *next = i + 1 < count ? flags[i + 1].words : "";
+        char name[128];
+        if (strcmp(word, "-N") == 0)
+            database_take(given, flags[i].line, "max_connections", next);
+        if (strcmp(word, "-D") == 0 && given->kind == KIND_POSTGRES && !given->data_directory[0])
+            text_add(&TEXT(given->data_directory), next);
+        if (strcmp(word, "-F") == 0)
+            database_take(given, flags[i].line, "fsync", "off");
+        if (strncmp(word, "-c", 2) != 0 && strncmp(word, "--", 2) != 0)
+            continue;
+        word = word[2] || word[1] == '-' ? word + 2 + strspn(word + 2, " ") : next;
+        const char *sign = strchr(word, '=');
+        snprintf(name, sizeof name, "%.*s", (int)strcspn(word, "="), word);
+        if (name[0] && !import_has(name, "config_file|config-file|defaults-"))
+            database_take(given, flags[i].line, name, sign ? sign + 1 : next[0] == '-' ? "" : next);
+    }
+}
+
+static void line_take(struct given *given, const char *words, uint32_t line)
+{
+    uint32_t count;
+    struct flag *flags = flags_split(words, line, 1, &count);
+    flags_take(given, flags, count);
+    flags_free(flags, count);
+}
+
+/* In a script only the words behind the last start of the server are its own. */
+static void command_take(const struct compose *compose, const struct compose_service *service,
+                         struct given *given)
+{
+    static const char *const starts[] = {"postgres -", "mysqld -", "mariadbd -"};
+    const char *last = NULL;
+    uint32_t count;
+    if (!strstr(service->command, "sh -")) {
+        struct flag *flags = compose_command(compose, service, &count);
+        flags_take(given, flags, count);
+        flags_free(flags, count);
+        return;
+    }
+    for (size_t i = 0; i < sizeof starts / sizeof *starts; i++)
+        for (const char *at = service->command; (at = strstr(at, starts[i])) != NULL; at++)
+            if (at - service->command < 3 || !strchr("Uud", at[-2]) || at[-3] != '-')
+                last = at;
+    if (last)
+        line_take(given, last, service->line);
+    compose_left(compose, service->line, service->name,
+                 "only the server options were imported from the script",
+                 "스크립트에서 서버 옵션만 가져왔습니다");
+}
+
+/* POSTGRESQL_NAME, MYSQL_NAME or MARIADB_NAME; "": it is not set. */
+static const char *variable(const struct compose_service *service, const char *name)
+{
+    static const char *const prefixes[] = {"POSTGRESQL_", "POSTGRES_", "MYSQL_", "MARIADB_",
+                                           "REPMGR_"};
+    for (size_t i = 0; i < sizeof prefixes / sizeof *prefixes; i++) {
+        char whole[96];
+        snprintf(whole, sizeof whole, "%s%s", prefixes[i], name);
+        const char *value = compose_variable(service, whole);
+        if (value)
+            return value;
+    }
+    return "";
+}
+
+/* The images of Bitnami and Red Hat take settings from variables; the official ones do not. */
+static void variables_take(const struct compose_service *service, struct given *given)
+{
+    if (!import_has(service->image, "bitnami|sclorg|centos|rhel"))
+        return;
+    compose_variables_take(service,
+                           service->part == PART_POSTGRES ? "POSTGRESQL_"
+                           : service->part == PART_MYSQL  ? "MYSQL_"
+                                                          : "MARIADB_",
+                           given);
+    const char *mode = variable(service, "SYNCHRONOUS_COMMIT_MODE");
+    unsigned long standbys = strtoul(variable(service, "NUM_SYNCHRONOUS_REPLICAS"), NULL, 10);
+    if (mode[0])
+        given_take(given, service->line, "synchronous_commit", mode);
+    if (standbys > 0)
+        snprintf(given->standbys, sizeof given->standbys, "%lu (*)", standbys);
+    line_take(given, variable(service, "EXTRA_FLAGS"), service->line);
+}
+
+/* --- who copies whom -------------------------------------------------------------------------- */
+
+static int peer_find(const struct compose *compose, const struct compose_service *service,
+                     const char *host)
+{
+    int found = compose_find(compose, host, strlen(host));
+    return found >= 0 && compose->services[found].part == service->part &&
+                   &compose->services[found] != service
+               ? found
+               : -1;
+}
+
+/* A script that takes a base backup, or says CHANGE MASTER. */
+static int primary_of_script(const struct compose *compose, const struct compose_service *service,
+                             const char *script)
+{
+    static const char *const words[] = {"pg_basebackup", "primary_conninfo", "MASTER_HOST",
+                                        "SOURCE_HOST",   "master_host",      "source_host"};
+    struct variables environment = service->environment;
+    environment.keep_unknown = true;
+    char *filled = variables_expand(&environment, script), host[128];
+    int found = -1;
+    for (size_t i = 0; i < sizeof words / sizeof *words && found < 0; i++) {
+        const char *at = strstr(filled ? filled : script, words[i]);
+        database_host_read(at ? at : "", host);
+        found = peer_find(compose, service, host);
+    }
+    free(filled);
+    return found;
+}
+
+static bool is_called_copy(const struct compose_service *service)
+{
+    return import_has_word(service->name, "replica|slave|standby|secondary");
+}
+
+/* Where a script outside of the file sets it up: the one that it waits for, else the only one. */
+static int primary_by_name(const struct compose *compose, const struct compose_service *service)
+{
+    int found = -1;
+    unsigned count = 0;
+    for (uint32_t i = 0; i < compose->service_count && is_called_copy(service); i++) {
+        if (compose->services[i].part != service->part || is_called_copy(&compose->services[i]))
+            continue;
+        if (compose_uses(service, i))
+            return (int)i;
+        found = (int)i;
+        count++;
+    }
+    return count == 1 ? found : -1;
+}
+
+static int primary_of(const struct compose *compose, const struct compose_service *service,
+                      const struct given *given)
+{
+    bool leads = import_has(variable(service, "REPLICATION_MODE"), "master|primary");
+    int found = peer_find(compose, service, given->primary);
+    found =
+        found >= 0 || leads ? found : peer_find(compose, service, variable(service, "MASTER_HOST"));
+    found = found >= 0 || leads ? found
+                                : peer_find(compose, service, variable(service, "PRIMARY_HOST"));
+    found = found >= 0 ? found : primary_of_script(compose, service, service->command);
+    for (uint32_t i = 0; i < service->mount_count && found < 0; i++) {
+        char pattern[1024];
+        bool read = service->mounts[i].read;
+        snprintf(pattern, sizeof pattern, "%s%s", service->mounts[i].target,
+                 strcmp(service->mounts[i].target, "/docker-entrypoint-initdb.d") == 0 ? "/*" : "");
+        char *script = compose_mounted_text(service, pattern);
+        found = primary_of_script(compose, service, script);
+        service->mounts[i].read = read || found >= 0;
+        free(script);
+    }
+    if (found < 0 && (found = primary_by_name(compose, service)) >= 0)
+        fprintf(compose->import->world,
+                tr(compose->import->language,
+                   "# %s: assumed to be a replica because of its name; the file does not configure "
+                   "replication\n",
+                   "# %s: 파일에 복제 설정은 없지만 이름을 보고 레플리카로 가정했습니다.\n"),
+                service->names[service->made]);
+    return found;
+}
+
+/* --- parts ------------------------------------------------------------------------------------ */
+
+void compose_database_make(struct compose *compose, struct compose_service *service,
+                           const char *name)
+{
+    struct given given = compose_given(compose, service->part == PART_POSTGRES ? KIND_POSTGRES
+                                                : service->part == PART_MYSQL  ? KIND_MYSQL
+                                                                               : KIND_MARIADB);
+    files_take(compose, service, &given);
+    variables_take(service, &given);
+    command_take(compose, service, &given);
+    int found = primary_of(compose, service, &given);
+    if (found >= 0)
+        compose_make(compose, (uint32_t)found);
+    if (import_has(service->program, "galera|xtradb|patroni|spilo|repmgr|citus"))
+        compose_left(compose, service->line, service->name,
+                     "built-in clustering and automatic failover are not simulated; use `promote` "
+                     "to fail over",
+                     "자체 클러스터링과 자동 페일오버는 시뮬레이션하지 않습니다. `promote`로 직접 "
+                     "승격하세요");
+    compose_part_begin(compose, service, catalog[given.kind]->name, name);
+    given_put(&given);
+    if (found >= 0 && compose->services[found].made > 0) {
+        service->copies = (uint32_t)found + 1;
+        fprintf(compose->import->world, " replicaof=%s", compose->services[found].address);
+    }
+    fputc('\n', compose->import->world);
+    service->user = service->copies ? NULL : "op=insert maximumPoolSize=10";
+    text_add(&TEXT_CLEARED(service->data_directory), given.data_directory);
+    memcpy(service->standbys, given.standbys, sizeof service->standbys);
+    variables_free(&given.values);
+}
+
+/* Its file has the names that standbys call themselves: where none of them is a service, all count.
+ */
+void compose_standbys_put(const struct compose *compose, uint32_t place)
+{
+    struct compose_service *primary = &compose->services[place];
+    char count[32], names[512];
+    struct text text = TEXT_CLEARED(names);
+    if (!primary->standbys[0] || primary->copies)
+        return;
+    const char *list = database_standbys(primary->standbys, count);
+    for (int all = 0; all < 2 && !names[0]; all++)
+        for (uint32_t i = 0; i < compose->service_count; i++) {
+            const struct compose_service *copy = &compose->services[i];
+            bool counts = copy->copies == place + 1 && (all || compose_is_named(compose, list, i));
+            for (uint32_t j = 0;
+                 counts && j < copy->made && text.used + PLAN_NAME + 2 < sizeof names; j++)
+                text_printf(&text, "%s%s", names[0] ? ", " : "", copy->names[j]);
+        }
+    if (names[0])
+        fprintf(compose->import->world, "set %s synchronous_standby_names=\"%s%s%s%s\"\n",
+                primary->address, count, count[0] ? "(" : "", names, count[0] ? ")" : "");
+    else
+        compose_left(compose, primary->line, "synchronous_standby_names",
+                     "no service in this file replicates this database",
+                     "이 DB를 복제하는 서비스가 파일에 없습니다");
+}
+
+void compose_bouncer_make(struct compose *compose, struct compose_service *service,
+                          const char *name)
+{
+    struct given given = compose_given(compose, KIND_PGBOUNCER);
+    compose_variables_take(service, "", &given);
+    compose_variables_take(service, "PGBOUNCER_", &given);
+    compose_files_take(compose, service, "/etc/pgbouncer/pgbouncer.ini", &given, bouncer_text_take);
+    compose_files_take(compose, service, "/bitnami/pgbouncer/conf/pgbouncer.ini", &given,
+                       bouncer_text_take);
+    int found = compose_find(compose, given.primary, strlen(given.primary));
+    for (uint32_t how = USE_NAMES; how > 0; how = how == USE_NAMES ? USE_AWAITS : 0)
+        for (uint32_t i = 0; i < service->use_count && found < 0; i++)
+            if ((service->uses[i].how & how) &&
+                compose->services[service->uses[i].service].part == PART_POSTGRES)
+                found = (int)service->uses[i].service;
+    if (found < 0) /* where Bitnami's image looks */
+        found = compose_find(compose, "postgresql", 10);
+    if (found >= 0)
+        compose_make(compose, (uint32_t)found);
+    service->none = found < 0 || compose->services[found].made == 0 ||
+                    compose->services[found].part != PART_POSTGRES;
+    if (service->none) {
+        compose_left(compose, service->line, service->name,
+                     "this service does not connect to any PostgreSQL server in this file",
+                     "연결 대상인 PostgreSQL이 이 파일에 없습니다");
+    } else {
+        compose_part_begin(compose, service, "pgbouncer", name);
+        fprintf(compose->import->world, " to=%s", compose->services[found].address);
+        given_put(&given);
+        fputc('\n', compose->import->world);
+        compose->services[found].called = true;
+        service->pools = (uint32_t)found + 1;
+        service->user = compose->services[found].copies ? "op=select maximumPoolSize=10"
+                                                        : "op=insert maximumPoolSize=10";
+    }
+    variables_free(&given.values);
+}

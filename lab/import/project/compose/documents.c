@@ -1,0 +1,474 @@
+/*
+ * Which files belong to a compose file: `include`, `extends` and .env, as the compose specification
+ * has them (05-services, 14-include).
+ */
+#include "lab/import/project/compose/documents.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/base/errors.h"
+#include "lab/base/files/alloc.h"
+#include "lab/import/project/compose/file.h"
+#include "lab/import/common/project.h"
+#include "lab/import/common/quotes.h"
+#include "lab/session/language/text_file.h"
+
+#define DEPTH_MOST     16u
+#define DOCUMENTS_MOST 100u
+
+/* --- paths ------------------------------------------------------------------------------------ */
+
+const struct compose_document *document_of(const struct compose *compose, yaml_value value)
+{
+    uint32_t i = compose->document_count;
+    while (i > 1 &&
+           (compose->documents[i - 1]->root == 0 || compose->documents[i - 1]->root > value))
+        i--;
+    return compose->documents[i - 1];
+}
+
+const char *document_enter(const struct compose *compose, yaml_value value)
+{
+    const char *before = compose->import->file;
+    compose->import->file = document_of(compose, value)->path;
+    return before;
+}
+
+void document_leave(const struct compose *compose, const char *before)
+{
+    compose->import->file = before;
+}
+
+static char *joined(const char *folder, const char *path)
+{
+    size_t bytes = strlen(folder) + strlen(path) + 1;
+    char *both = xmalloc(bytes);
+    snprintf(both, bytes, "%s%s", folder, path);
+    return both;
+}
+
+/* Does a part of the path lead up? */
+static bool leads_up(const char *path)
+{
+    for (const char *at = path; (at = strstr(at, "..")) != NULL; at += 2)
+        if ((at == path || at[-1] == '/') && (at[2] == 0 || at[2] == '/'))
+            return true;
+    return false;
+}
+
+char *document_path(const struct compose *compose, yaml_value value, const char *named)
+{
+    const struct import *import = compose->import;
+    /* `docker compose config` prints absolute paths, which may be read below the current folder. */
+    char *here = named[0] == '/' && strcmp(compose->documents[0]->path, "-") == 0
+                     ? realpath(".", NULL)
+                     : NULL;
+    bool is_below =
+        here && here[1] && strncmp(named, here, strlen(here)) == 0 && path_is_below(here, named);
+    named += is_below ? strlen(here) + (named[strlen(here)] == '/') : 0;
+    free(here);
+    if (is_below && !named[0])
+        named = ".";
+    /* Another's compose file must not lead to any file of this computer. */
+    if (named[0] == 0 || named[0] == '/' || named[0] == '~' ||
+        (leads_up(named) && !import->project))
+        return NULL;
+    if (import->project) /* import_is_file keeps it inside the project. */
+        return path_join(document_of(compose, value)->folder, named);
+    while (strncmp(named, "./", 2) == 0)
+        named += 1 + strspn(named + 1, "/");
+    return joined(document_of(compose, value)->folder, named);
+}
+
+void document_missing(const struct compose *compose, yaml_value value, const char *name,
+                      const char *path)
+{
+    char en[400], ko[400];
+    snprintf(en, sizeof en, "`%.200s` was not found next to this file, so its settings are missing",
+             path);
+    snprintf(ko, sizeof ko, "같은 폴더에 `%.200s` 파일이 없어 해당 설정을 가져오지 못했습니다",
+             path);
+    compose_left(compose, yaml_line(compose->yaml, value), name, en, ko);
+}
+
+static bool text_good(const struct compose *compose, const char *path, char *text, size_t bytes)
+{
+    const char *before = compose->import->file;
+    compose->import->file = path;
+    bool good = import_text_good(compose->import, text, bytes);
+    compose->import->file = before;
+    return good;
+}
+
+char *document_text(const struct compose *compose, yaml_value value, const char *name,
+                    const char *path, bool silent)
+{
+    struct import *import = compose->import;
+    struct error error;
+    size_t bytes;
+    if (!import_is_file(import, path)) {
+        if (!silent && !import_skips_link(import, path))
+            document_missing(compose, value, name, path);
+        return NULL;
+    }
+    char *text = text_file_read(path, &bytes, &error);
+    if (!text)
+        import_wrong(import, value ? yaml_line(compose->yaml, value) : 1,
+                     value ? yaml_column(compose->yaml, value) : 1, &error);
+    import_file_read(import, path);
+    if (!text || text_good(compose, path, text, bytes))
+        return text;
+    free(text);
+    return NULL;
+}
+
+/* --- one file --------------------------------------------------------------------------------- */
+
+/* What a value becomes; the first use of a variable of this shell gets a comment. */
+struct change {
+    struct compose *compose;
+    struct variables *variables;
+    uint32_t line;
+};
+
+static void shell_say(void *user, const char *name, const char *value)
+{
+    struct change *change = user;
+    struct compose *compose = change->compose;
+    bool ko = compose->import->language == LANGUAGE_KO;
+    char shown[140];
+    if (value[0] == '/' || variables_find(&compose->told, name)) /* a path changes nothing here */
+        return;
+    variables_add(&compose->told, name, "");
+    snprintf(shown, sizeof shown, "${%s}", name);
+    import_changed(compose->import, change->line, shown,
+                   ko ? "현재 셸의 환경 변수 값을 사용했습니다"
+                      : "the value comes from your shell's environment");
+}
+
+/* A review goes on without the value, because a repository rarely contains its secrets. */
+static void missing_refuse(void *user, const char *name)
+{
+    const struct change *change = user;
+    if (!change->compose->import->project)
+        import_refuse(change->compose->import, change->line, ERROR_COMPOSE_REQUIRED, name);
+}
+
+static char *value_change(void *user, const char *text, uint32_t line)
+{
+    struct change *change = user;
+    change->line = line;
+    return variables_expand(change->variables, text);
+}
+
+/* Puts the text behind all others; false: import_wrong said why. */
+static bool document_add(struct compose *compose, const struct compose_document *wanted,
+                         const char *text)
+{
+    struct compose_document *document = xmalloc(sizeof *document);
+    compose->documents =
+        plan_more(compose->documents, compose->document_count, sizeof(struct compose_document *));
+    *document = *wanted;
+    compose->documents[compose->document_count++] = document;
+    const char *before = compose->import->file;
+    compose->import->file = document->path;
+    bool good = true;
+    if (compose->yaml)
+        good = yaml_add(compose->yaml, text, &document->root);
+    else
+        good = (compose->yaml = yaml_open(compose->import, text)) != NULL;
+    if (compose->document_count == 1 && good)
+        document->root = yaml_root(compose->yaml);
+    if (good) {
+        struct change change = {.compose = compose, .variables = document->variables};
+        document->variables->from_shell = shell_say;
+        document->variables->missing = missing_refuse;
+        document->variables->user = &change;
+        yaml_change(compose->yaml, document->root, value_change, &change);
+        document->variables->from_shell = NULL;
+        document->variables->missing = NULL;
+    }
+    compose->import->file = before;
+    return good;
+}
+
+static struct variables *variables_new(const struct variables *outer)
+{
+    struct variables *variables = xcalloc(1, sizeof *variables);
+    variables->outer = outer;
+    variables->shell = true;
+    return variables;
+}
+
+static char *folder_of(const char *path)
+{
+    const char *slash = strrchr(path, '/');
+    char *folder = xstrdup(path);
+    folder[slash ? slash - path + 1 : 0] = 0;
+    return folder;
+}
+
+static void env_read(const struct compose *compose, yaml_value value, struct variables *variables,
+                     const char *path, bool silent)
+{
+    char *text = path ? document_text(compose, value, "env_file", path, silent) : NULL;
+    if (text) {
+        typographic_quotes_strip_lines(compose->import, (struct source_line){path, 1}, text);
+        variables_read(variables, text);
+    }
+    free(text);
+}
+
+static void env_beside(const struct compose *compose, const struct compose_document *document)
+{
+    char *path = joined(document->folder, ".env");
+    char *example = joined(path, ".example");
+    bool uses_example = compose->import->project && !import_is_file(compose->import, path) &&
+                        import_is_file(compose->import, example);
+    env_read(compose, 0, document->variables, uses_example ? example : path, true);
+    if (uses_example)
+        import_assume(compose->import,
+                      tr(compose->import->language, "Variable values are taken from %s.",
+                         "변수 값은 %s 파일을 따릅니다."),
+                      import_short_path(compose->import, example));
+    free(example);
+    free(path);
+}
+
+static const struct compose_document *document_find(const struct compose *compose, const char *path)
+{
+    for (uint32_t i = 0; i < compose->document_count; i++)
+        if (strcmp(compose->documents[i]->path, path) == 0)
+            return compose->documents[i];
+    return NULL;
+}
+
+static bool is_too_deep(const struct compose *compose, yaml_value value, const char *path,
+                        uint32_t depth)
+{
+    bool deep = depth > DEPTH_MOST;
+    struct error error;
+    if (!deep && compose->document_count < DOCUMENTS_MOST)
+        return false;
+    error_set(&error, deep ? ERROR_CONF_DEEP : ERROR_CONF_FILES, 0, path, deep ? "16" : "100");
+    import_wrong(compose->import, yaml_line(compose->yaml, value),
+                 yaml_column(compose->yaml, value), &error);
+    return true;
+}
+
+/* The file that `value` names; `include` is its entry there, or 0 for `extends`.  NULL: it cannot
+ * be read, which was said. */
+static const struct compose_document *document_load(struct compose *compose, yaml_value value,
+                                                    const char *named, yaml_value include);
+
+/* --- include ---------------------------------------------------------------------------------- */
+
+/* A text, or a list of them: the `i`-th; NULL: there are no more. */
+static const char *text_at(const struct yaml *yaml, yaml_value value, uint32_t i)
+{
+    const char *text = yaml_text(yaml, value);
+    if (text)
+        return i == 0 ? text : NULL;
+    yaml_value item = value ? yaml_first(yaml, value) : 0;
+    while (item && i-- > 0)
+        item = yaml_next(yaml, item);
+    return item ? yaml_text(yaml, item) : NULL;
+}
+
+static void includes_read(struct compose *compose, yaml_value root)
+{
+    struct yaml *yaml = compose->yaml;
+    yaml_value list = root ? yaml_at(yaml, root, "include") : 0;
+    for (yaml_value i = list ? yaml_first(yaml, list) : 0; i; i = yaml_next(yaml, i)) {
+        yaml_value paths = yaml_is_map(yaml, i) ? yaml_at(yaml, i, "path") : i;
+        const char *named;
+        for (uint32_t j = 0; (named = text_at(yaml, paths, j)) != NULL; j++)
+            document_load(compose, i, named, i);
+    }
+}
+
+/* Its own folder and variables, where the entry says them. */
+static void include_settle(const struct compose *compose, struct compose_document *document,
+                           yaml_value include)
+{
+    const struct yaml *yaml = compose->yaml;
+    bool map = yaml_is_map(yaml, include);
+    const char *folder = map ? yaml_text(yaml, yaml_at(yaml, include, "project_directory")) : NULL;
+    yaml_value files = map ? yaml_at(yaml, include, "env_file") : 0;
+    char *path = folder ? document_path(compose, include, folder) : NULL;
+    if (path) {
+        free(document->folder);
+        document->folder = joined(path, path[0] && path[strlen(path) - 1] != '/' ? "/" : "");
+        free(path);
+    }
+    const char *named;
+    for (uint32_t i = 0; (named = text_at(yaml, files, i)) != NULL; i++) {
+        char *file = document_path(compose, include, named);
+        if (file)
+            env_read(compose, include, document->variables, file, false);
+        else
+            document_missing(compose, include, "env_file", named);
+        free(file);
+    }
+    if (!files)
+        env_beside(compose, document);
+}
+
+static const struct compose_document *document_load(struct compose *compose, yaml_value value,
+                                                    const char *named, yaml_value include)
+{
+    const struct compose_document *from = document_of(compose, value), *found = NULL;
+    const char *key = include ? "include" : "extends";
+    char *path = document_path(compose, value, named);
+    const char *before = document_enter(compose, value);
+    if (!path)
+        document_missing(compose, value, key, named);
+    else
+        found = document_find(compose, path);
+    bool is_new = path && !found && !is_too_deep(compose, value, path, from->depth + 1);
+    char *text = is_new ? document_text(compose, value, key, path, false) : NULL;
+    document_leave(compose, before);
+    if (text) {
+        struct compose_document document = {.path = path,
+                                            .folder = folder_of(path),
+                                            .depth = from->depth + 1,
+                                            .is_included = include != 0,
+                                            .variables = variables_new(from->variables)};
+        path = NULL;
+        if (include)
+            include_settle(compose, &document, include);
+        if (document_add(compose, &document, text)) {
+            found = compose->documents[compose->document_count - 1];
+            if (include)
+                includes_read(compose, found->root);
+        }
+    }
+    free(text);
+    free(path);
+    return found;
+}
+
+/* --- extends ---------------------------------------------------------------------------------- */
+
+yaml_value document_services(const struct compose *compose, yaml_value root)
+{
+    const struct yaml *yaml = compose->yaml;
+    if (root == 0)
+        return 0;
+    yaml_value services = yaml_at(yaml, root, "services");
+    for (yaml_value i = services ? 0 : yaml_first(yaml, root); i; i = yaml_next(yaml, i))
+        if (yaml_key(yaml, i) && (yaml_at(yaml, i, "image") || yaml_at(yaml, i, "build")))
+            return root;
+    return services;
+}
+
+yaml_value document_base(struct compose *compose, yaml_value service, const char *name)
+{
+    const struct yaml *yaml = compose->yaml;
+    yaml_value extends = yaml_at(yaml, service, "extends");
+    bool map = yaml_is_map(yaml, extends);
+    const char *base =
+        extends ? yaml_text(yaml, map ? yaml_at(yaml, extends, "service") : extends) : NULL;
+    const char *file = map ? yaml_text(yaml, yaml_at(yaml, extends, "file")) : NULL;
+    if (!base)
+        return 0;
+    const struct compose_document *document =
+        file ? document_load(compose, extends, file, 0) : document_of(compose, service);
+    yaml_value services = document ? document_services(compose, document->root) : 0;
+    yaml_value found = services ? yaml_at(yaml, services, base) : 0;
+    if (document && !found)
+        compose_left(compose, yaml_line(yaml, extends), name,
+                     "the service named in extends does not exist",
+                     "extends 대상 서비스가 없습니다");
+    return found;
+}
+
+/* The strongest tag on the way to a key such as "deploy.replicas". */
+static enum yaml_merge merge_at(const struct yaml *yaml, yaml_value value, const char *path)
+{
+    enum yaml_merge merge = YAML_MERGES;
+    for (size_t bytes; *path && value; path += bytes + (path[bytes] != 0)) {
+        char key[64];
+        bytes = strcspn(path, ".");
+        snprintf(key, sizeof key, "%.*s", (int)bytes, path);
+        value = yaml_at(yaml, value, key);
+        if (value && yaml_merge_of(yaml, value) > merge)
+            merge = yaml_merge_of(yaml, value);
+    }
+    return merge;
+}
+
+uint32_t compose_levels(const struct compose *compose, const struct compose_service *service,
+                        const char *key)
+{
+    for (uint32_t i = 0; i < service->level_count; i++) {
+        enum yaml_merge merge = merge_at(compose->yaml, service->levels[i], key);
+        if (merge != YAML_MERGES)
+            return i + (merge == YAML_OVERRIDES);
+    }
+    return service->level_count;
+}
+
+yaml_value compose_at(const struct compose *compose, const struct compose_service *service,
+                      const char *key)
+{
+    yaml_value found = 0;
+    for (uint32_t i = 0, count = compose_levels(compose, service, key); i < count && !found; i++)
+        found = yaml_path(compose->yaml, service->levels[i], key);
+    return found;
+}
+
+/* --- all ----------------------------------------------------------------------------------------
+ */
+
+/* The paths and variables of an override file are those of the first file. */
+static void top_add(struct compose *compose, const char *path, const char *text, bool reads_env)
+{
+    struct compose_document document = {.path = xstrdup(path),
+                                        .folder = folder_of(compose->import->file),
+                                        .is_top = true,
+                                        .is_included = true,
+                                        .variables = variables_new(NULL)};
+    uint32_t index = compose->document_count;
+    if (reads_env)
+        env_beside(compose, &document);
+    if (document_add(compose, &document, text))
+        includes_read(compose, compose->documents[index]->root);
+}
+
+bool documents_open(struct compose *compose, const char *text)
+{
+    const struct import *import = compose->import;
+    top_add(compose, import->file, text ? text : "", text != NULL);
+    for (uint32_t i = 0; text && i < import->more_files.count && import->wrong == 0; i++) {
+        const char *path = import->more_files.rows[i].name;
+        struct error error;
+        size_t bytes;
+        char *more = text_file_read(path, &bytes, &error);
+        if (!more)
+            import_wrong(compose->import, 1, 1, &error);
+        import_file_read(compose->import, path);
+        if (more && !is_too_deep(compose, 0, path, 0) && text_good(compose, path, more, bytes))
+            top_add(compose, path, more, true);
+        free(more);
+    }
+    return import->wrong == 0;
+}
+
+void documents_close(struct compose *compose)
+{
+    for (uint32_t i = 0; i < compose->document_count; i++) {
+        struct compose_document *document = compose->documents[i];
+        variables_free(document->variables);
+        free(document->variables);
+        free(document->path);
+        free(document->folder);
+        free(document);
+    }
+    free(compose->documents);
+    variables_free(&compose->told);
+    variables_free(&compose->env_files);
+    if (compose->yaml)
+        yaml_close(compose->yaml);
+}

@@ -1,0 +1,293 @@
+/*
+ * Prometheus in a compose file, as the prometheus.yml and the alertmanager.yml say that are mounted
+ * into the containers.  Without a file both go by those of their images, and so does the monitor.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/base/errors.h"
+#include "lab/import/project/compose/world.h"
+#include "sim/monitor/promql.h"
+
+#define MINUTE_NS (60 * SECOND_NS)
+
+/* A configuration file that a container reads. */
+struct config {
+    struct compose *compose;
+    struct yaml *yaml; /* NULL: none is mounted, or it is wrong */
+    char *path;
+    char folder[512];  /* where it lies in the container, up to the last slash */
+    const char *outer; /* whose lines are counted again afterwards */
+};
+
+static void path_try(struct config *config, const struct compose_service *service,
+                     const char *inside)
+{
+    const char *slash = strrchr(inside, '/');
+    config->path = compose_mounted(service, inside);
+    snprintf(config->folder, sizeof config->folder, "%.*s", slash ? (int)(slash + 1 - inside) : 0,
+             inside);
+}
+
+/* Behind --config.file, or where the image looks. */
+static void path_find(struct config *config, const struct compose_service *service,
+                      const char *const *usual)
+{
+    const char *option = strstr(service->command, "-config.file");
+    char inside[512];
+    if (option && sscanf(option + 12, "%*[= ]%511s", inside) == 1)
+        path_try(config, service, inside);
+    for (; *usual && !config->path; usual++)
+        path_try(config, service, *usual);
+}
+
+/* Comments and errors name this file until config_close. */
+static void config_open(struct config *config, struct compose *compose,
+                        const struct compose_service *service, const char *const *usual)
+{
+    *config = (struct config){.compose = compose, .outer = compose->import->file};
+    path_find(config, service, usual);
+    char *text = config->path ? compose_config_read(compose, service, config->path) : NULL;
+    if (text) {
+        compose->import->file = config->path;
+        config->yaml = yaml_open(compose->import, text);
+    }
+    free(text);
+}
+
+static void config_close(struct config *config)
+{
+    config->compose->import->file = config->outer;
+    if (config->yaml)
+        yaml_close(config->yaml);
+    free(config->path);
+}
+
+/* 0: there is none. */
+static uint64_t duration_at(const struct config *config, yaml_value map, const char *key)
+{
+    const char *words = yaml_text(config->yaml, yaml_at(config->yaml, map, key));
+    return words ? promql_duration_read(words, strlen(words)) : 0;
+}
+
+static void duration_put(const struct config *config, const char *parameter, uint64_t ns)
+{
+    if (ns > 0)
+        plan_put(config->compose->import->world, parameter, ns, UNIT_DURATION);
+}
+
+/* A comment for each key of the map that is none of "a|b". */
+static void keys_left(const struct config *config, yaml_value map, const char *read)
+{
+    for (yaml_value i = yaml_first(config->yaml, map); i; i = yaml_next(config->yaml, i)) {
+        const char *key = yaml_key(config->yaml, i);
+        if (key && !import_has_word(key, read))
+            compose_left(config->compose, yaml_line(config->yaml, i), key, "not simulated",
+                         "시뮬레이션하지 않음");
+    }
+}
+
+/* --- prometheus.yml --------------------------------------------------------------------------- */
+
+/* Of all parts; where only jobs say one, that of the first. */
+static uint64_t scraped_by(const struct config *config, const char *key)
+{
+    const struct yaml *yaml = config->yaml;
+    yaml_value root = yaml_root(yaml), jobs = yaml_at(yaml, root, "scrape_configs");
+    uint64_t ns = duration_at(config, yaml_at(yaml, root, "global"), key);
+    for (yaml_value job = jobs ? yaml_first(yaml, jobs) : 0; job; job = yaml_next(yaml, job)) {
+        uint64_t own_ns = duration_at(config, job, key);
+        ns = ns ? ns : own_ns;
+        if (own_ns && own_ns != ns)
+            compose_left(config->compose, yaml_line(yaml, yaml_at(yaml, job, key)), key,
+                         "the simulated monitor uses one value for all targets",
+                         "monitor는 모든 타깃에 같은 값을 적용합니다");
+    }
+    return ns;
+}
+
+static const char *const prometheus_paths[] = {"/etc/prometheus/prometheus.yml",
+                                               "/opt/bitnami/prometheus/conf/prometheus.yml", NULL};
+
+static void prometheus_put(struct compose *compose, const struct compose_service *service)
+{
+    struct config config;
+    config_open(&config, compose, service, prometheus_paths);
+    if (config.yaml) {
+        yaml_value global = yaml_at(config.yaml, yaml_root(config.yaml), "global");
+        uint64_t interval_ns = scraped_by(&config, "scrape_interval");
+        uint64_t evaluation_ns = duration_at(&config, global, "evaluation_interval");
+        duration_put(&config, "scrape_interval", interval_ns ? interval_ns : MINUTE_NS);
+        duration_put(&config, "scrape_timeout", scraped_by(&config, "scrape_timeout"));
+        duration_put(&config, "evaluation_interval", evaluation_ns ? evaluation_ns : MINUTE_NS);
+        keys_left(&config, yaml_root(config.yaml), "global|scrape_configs|rule_files|alerting");
+        keys_left(&config, global, "scrape_interval|scrape_timeout|evaluation_interval");
+    }
+    config_close(&config);
+}
+
+/* The parts that a target is; an exporter stands for what it asks. */
+static void target_add(const struct compose *compose, const char *target, struct text *parts)
+{
+    int found = compose_find(compose, target, strcspn(target, ":"));
+    const struct compose_service *service = found >= 0 ? &compose->services[found] : NULL;
+    if (service && service->part == PART_BESIDE && service->use_count == 1 &&
+        import_has(service->program, "exporter"))
+        service = &compose->services[service->uses[0].service];
+    for (uint32_t i = 0; service && i < service->made; i++) {
+        text_add(parts, parts->used > 0 ? "," : "");
+        text_add(parts, service->names[i]);
+    }
+}
+
+static void jobs_read(const struct config *config, struct variables *jobs)
+{
+    const struct yaml *yaml = config->yaml;
+    for (yaml_value job = yaml_first(yaml, yaml_at(yaml, yaml_root(yaml), "scrape_configs")); job;
+         job = yaml_next(yaml, job)) {
+        const char *name = yaml_text(yaml, yaml_at(yaml, job, "job_name"));
+        char words[1024];
+        struct text parts = TEXT_CLEARED(words);
+        keys_left(config, job,
+                  "job_name|static_configs|scrape_interval|scrape_timeout|metrics_path");
+        for (yaml_value i = yaml_first(yaml, yaml_at(yaml, job, "static_configs")); i;
+             i = yaml_next(yaml, i))
+            for (yaml_value j = yaml_first(yaml, yaml_at(yaml, i, "targets")); j;
+                 j = yaml_next(yaml, j))
+                target_add(config->compose, yaml_text(yaml, j) ? yaml_text(yaml, j) : "", &parts);
+        if (name)
+            variables_add(jobs, name, words);
+    }
+}
+
+static void rule_files_take(const struct config *config, const struct compose_service *service,
+                            yaml_value value, const struct variables *jobs)
+{
+    struct compose *compose = config->compose;
+    const char *named = yaml_text(config->yaml, value);
+    struct variables files = {0};
+    char pattern[1024];
+    if (!named)
+        return;
+    snprintf(pattern, sizeof pattern, "%s%s", named[0] == '/' ? "" : config->folder,
+             named + (strncmp(named, "./", 2) == 0 ? 2 : 0));
+    compose_mounted_all(service, pattern, &files);
+    if (files.count == 0)
+        compose_left(compose, yaml_line(config->yaml, value), named,
+                     "the file is not mounted, so its alerts were not imported",
+                     "파일이 마운트되지 않아 해당 알림을 가져오지 못했습니다");
+    for (uint32_t i = 0; i < files.count; i++) {
+        char *text = compose_config_read(compose, service, files.rows[i].value);
+        compose->import->file = files.rows[i].value;
+        if (text)
+            compose_rules_make(compose, text, jobs);
+        compose->import->file = config->path;
+        free(text);
+    }
+    variables_free(&files);
+}
+
+void compose_alerts_make(struct compose *compose, const struct compose_service *service)
+{
+    struct config config;
+    struct variables jobs = {0};
+    if (compose->import->wrong > 0)
+        return;
+    config_open(&config, compose, service, prometheus_paths);
+    if (config.yaml) {
+        jobs_read(&config, &jobs);
+        for (yaml_value i = yaml_first(config.yaml,
+                                       yaml_at(config.yaml, yaml_root(config.yaml), "rule_files"));
+             i; i = yaml_next(config.yaml, i))
+            rule_files_take(&config, service, i, &jobs);
+    }
+    variables_free(&jobs);
+    config_close(&config);
+}
+
+/* Alone, these files do not say which programs their targets are. */
+bool prometheus_yml_is(const struct import *import)
+{
+    static const char *const keys[] = {
+        "global:", "scrape_configs:", "rule_files:", "groups:", "route:"};
+    const char *at = import->text, *line;
+    size_t bytes;
+    while ((line = import_line(&at, &bytes)) != NULL)
+        for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
+            if (strncmp(line, keys[i], strlen(keys[i])) == 0)
+                return true;
+    return false;
+}
+
+void prometheus_yml_import(struct import *import)
+{
+    import_refuse(import, 1, ERROR_IMPORT_MONITOR,
+                  strstr(import->text, "receivers:") ? "Alertmanager" : "Prometheus");
+}
+
+/* --- alertmanager.yml ------------------------------------------------------------------------- */
+
+/* What the label is called here; NULL: alerts here have no such label, so they are alike in it. */
+static const char *label_here(const char *label)
+{
+    static const char *const labels[] = {"alertname", "severity", "le", "..."};
+    for (size_t i = 0; i < sizeof labels / sizeof *labels; i++)
+        if (strcmp(labels[i], label) == 0)
+            return labels[i];
+    return strcmp(label, "instance") == 0 ? "name" : NULL;
+}
+
+static void group_by_put(const struct config *config, yaml_value route)
+{
+    const struct yaml *yaml = config->yaml;
+    yaml_value labels = yaml_at(yaml, route, "group_by");
+    const char *before = "";
+    fputs(" group_by=\"", config->compose->import->world);
+    for (yaml_value i = labels ? yaml_first(yaml, labels) : 0; i; i = yaml_next(yaml, i)) {
+        const char *label = yaml_text(yaml, i), *here = label ? label_here(label) : NULL;
+        if (here) {
+            fprintf(config->compose->import->world, "%s%s", before, here);
+            before = ",";
+        } else if (label) {
+            compose_left(config->compose, yaml_line(yaml, i), label,
+                         "simulated alerts do not have this label",
+                         "시뮬레이션의 알림에는 없는 레이블입니다");
+        }
+    }
+    fputc('"', config->compose->import->world);
+}
+
+static void manager_put(struct compose *compose, const struct compose_service *service)
+{
+    static const char *const usual[] = {"/etc/alertmanager/alertmanager.yml",
+                                        "/etc/alertmanager/config.yml",
+                                        "/opt/bitnami/alertmanager/conf/config.yml", NULL};
+    struct config config;
+    config_open(&config, compose, service, usual);
+    if (config.yaml) {
+        yaml_value route = yaml_at(config.yaml, yaml_root(config.yaml), "route");
+        yaml_value routes = yaml_at(config.yaml, route, "routes");
+        duration_put(&config, "group_wait", duration_at(&config, route, "group_wait"));
+        duration_put(&config, "group_interval", duration_at(&config, route, "group_interval"));
+        duration_put(&config, "repeat_interval", duration_at(&config, route, "repeat_interval"));
+        group_by_put(&config, route);
+        keys_left(&config, yaml_root(config.yaml), "route");
+        keys_left(&config, route,
+                  "group_wait|group_interval|repeat_interval|group_by|routes|receiver");
+        if (routes)
+            compose_left(compose, yaml_line(config.yaml, routes), "routes",
+                         "not simulated; all alerts use the first route",
+                         "시뮬레이션하지 않습니다. 모든 알림이 첫 번째 route를 따릅니다");
+    }
+    config_close(&config);
+}
+
+void compose_monitor_put(struct compose *compose, const struct compose_service *service)
+{
+    prometheus_put(compose, service);
+    for (uint32_t i = 0; i < compose->service_count; i++)
+        if (strcmp(compose->services[i].program, "alertmanager") == 0) {
+            manager_put(compose, &compose->services[i]);
+            return;
+        }
+}

@@ -1,0 +1,418 @@
+/*
+ * The files beside a compose file that a container has: by `volumes`, by `configs`, and by COPY in
+ * its Dockerfile.
+ */
+#include <fnmatch.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include <dirent.h>
+
+#include "lab/base/files/alloc.h"
+#include "lab/import/project/compose/file.h"
+#include "lab/import/common/project.h"
+#include "lab/session/language/text_file.h"
+
+#define PATH_BYTES 2048
+
+static struct compose_mount *mount_add(const struct compose *compose,
+                                       struct compose_service *service, yaml_value value,
+                                       const char *source, const char *target)
+{
+    service->mounts = plan_more(service->mounts, service->mount_count, sizeof *service->mounts);
+    struct compose_mount *mount = &service->mounts[service->mount_count++];
+    mount->source = document_path(compose, value, source);
+    mount->target = xstrdup(target);
+    mount->value = value;
+    mount->place =
+        (struct source_line){document_of(compose, value)->path, yaml_line(compose->yaml, value)};
+    for (size_t bytes = strlen(target); bytes > 0 && target[bytes - 1] == '/'; bytes--)
+        mount->target[bytes - 1] = 0;
+    if (mount->source && !mount->source[0]) { /* ./ beside a file in the present folder */
+        free(mount->source);
+        mount->source = xstrdup(".");
+    }
+    return mount;
+}
+
+struct compose_mount *compose_mount_inline(struct compose_service *service, const char *target,
+                                           const char *text, struct source_line place)
+{
+    service->mounts = plan_more(service->mounts, service->mount_count, sizeof *service->mounts);
+    struct compose_mount *mount = &service->mounts[service->mount_count++];
+    *mount = (struct compose_mount){.target = xstrdup(target), .text = text, .place = place};
+    return mount;
+}
+
+const struct compose_mount *compose_inline_next(const struct compose_service *service,
+                                                const char *pattern,
+                                                const struct compose_mount *after)
+{
+    for (uint32_t i = after ? (uint32_t)(after - service->mounts) + 1 : 0; i < service->mount_count;
+         i++) {
+        struct compose_mount *mount = &service->mounts[i];
+        if (mount->text && fnmatch(pattern, mount->target, FNM_PATHNAME) == 0) {
+            mount->read = true;
+            return mount;
+        }
+    }
+    return NULL;
+}
+
+/* SOURCE:TARGET[:ro], or a map.  A volume has a name without dot or slash. */
+static void volume_read(const struct compose *compose, struct compose_service *service,
+                        yaml_value value)
+{
+    const struct yaml *yaml = compose->yaml;
+    const char *text = yaml_text(yaml, value), *colon = text ? strchr(text, ':') : NULL;
+    const char *source = yaml_text(yaml, yaml_at(yaml, value, "source"));
+    const char *target = yaml_text(yaml, yaml_at(yaml, value, "target"));
+    char from[PATH_BYTES], to[PATH_BYTES];
+    if (colon) {
+        snprintf(from, sizeof from, "%.*s", (int)(colon - text), text);
+        snprintf(to, sizeof to, "%.*s", (int)strcspn(colon + 1, ":"), colon + 1);
+        source = from;
+        target = to;
+    }
+    if (source && target && target[0] && (source[0] == '.' || strchr(source, '/')))
+        mount_add(compose, service, value, source, target);
+}
+
+static void config_read(const struct compose *compose, struct compose_service *service,
+                        yaml_value value)
+{
+    const struct yaml *yaml = compose->yaml;
+    const char *name =
+        yaml_text(yaml, yaml_is_map(yaml, value) ? yaml_at(yaml, value, "source") : value);
+    const char *target = yaml_text(yaml, yaml_at(yaml, value, "target"));
+    yaml_value configs = yaml_at(yaml, document_of(compose, value)->root, "configs");
+    char usual[PATH_BYTES];
+    if (!name)
+        return;
+    const char *file = yaml_text(yaml, yaml_at(yaml, yaml_at(yaml, configs, name), "file"));
+    snprintf(usual, sizeof usual, "/%s", name);
+    struct compose_mount *mount =
+        mount_add(compose, service, value, file ? file : "", target ? target : usual);
+    yaml_value content = yaml_at(yaml, yaml_at(yaml, configs, name), "content");
+    if (content) {
+        mount->text = yaml_text(yaml, content);
+        mount->place.line = yaml_line(yaml, content) + 1;
+    }
+}
+
+/* --- the Dockerfile --------------------------------------------------------------------------- */
+
+/* COPY SOURCE TARGET, where the target may be the folder that the file goes into. */
+static void copy_read(const struct compose *compose, struct compose_service *service,
+                      yaml_value build, const char *context, const char *words)
+{
+    char source[512], target[512], from[PATH_BYTES], to[PATH_BYTES];
+    if (strstr(words, "--from="))
+        return;
+    while (*(words += strspn(words, " \t")) == '-')
+        words += strcspn(words, " \t");
+    if (sscanf(words, "%511s %511s", source, target) != 2 || target[0] != '/')
+        return;
+    snprintf(from, sizeof from, "%.1000s/%s", context, source);
+    char *path = document_path(compose, build, from);
+    const char *last = path_base(target), *dot = strrchr(last, '.');
+    bool into = path && import_is_file(service->import, path) &&
+                strcmp(last, path_base(source)) != 0 && (!dot || strcmp(dot, ".d") == 0);
+    snprintf(to, sizeof to, "%s%s%s", target, into && last[0] ? "/" : "",
+             into ? path_base(source) : "");
+    if (path)
+        mount_add(compose, service, build, from, to)->copied = true;
+    free(path);
+}
+
+/* Reads one instruction, with the lines that continue it, and turns the JSON form into words. */
+static bool instruction_read(const char **at, uint32_t *line, char words[PATH_BYTES])
+{
+    struct text text = {words, PATH_BYTES, 0, false};
+    const char *from;
+    size_t bytes;
+    text_clear(&text);
+    for (bool goes_on = true; goes_on; ++*line) {
+        if ((from = import_line(at, &bytes)) == NULL)
+            return text.used > 0;
+        goes_on = bytes > 0 && from[bytes - 1] == '\\';
+        for (size_t i = text.used ? 0 : strspn(from, " \t"); i + goes_on < bytes; i++)
+            text_add_char(&text, (char)(strchr("[]\",\t", from[i]) &&
+                                                (from[i] != ',' || (i > 0 && from[i - 1] == '"'))
+                                            ? ' '
+                                            : from[i]));
+    }
+    return true;
+}
+
+/* ENV A=1 B=2, or the older ENV A 1.  A value with blanks lasts until the next NAME=. */
+static void defaults_read(struct variables *defaults, const char *words, struct source_line source)
+{
+    static const char letters[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZ_0123456789";
+    while (*(words += strspn(words, " ")) != 0) {
+        size_t named = strcspn(words, "= ");
+        const char *value = words + named + strspn(words + named, "= "), *end = value;
+        while (*end && !(end[0] == ' ' && strspn(end + 1, letters) > 0 &&
+                         end[1 + strspn(end + 1, letters)] == '='))
+            end++;
+        size_t bytes = (size_t)(end - value);
+        while (bytes > 0 && value[bytes - 1] == ' ')
+            bytes--;
+        char *name = xstrndup(words, named), *text = xstrndup(value, bytes),
+             *expanded = variables_expand(defaults, text);
+        variables_add(defaults, name, expanded ? expanded : text);
+        defaults->rows[defaults->count - 1].file = source.file;
+        defaults->rows[defaults->count - 1].line = source.line;
+        free(expanded);
+        free(text);
+        free(name);
+        words = end;
+    }
+}
+
+/* The container's own variables override those of its image, and then fill in the command. */
+static void image_finish(struct compose_service *service, struct variables *defaults,
+                         const char *command)
+{
+    struct variables *environment = &service->environment;
+    for (uint32_t i = defaults->count; i-- > 0;) {
+        if (variables_find(environment, defaults->rows[i].name) || !defaults->rows[i].value[0])
+            continue;
+        variables_add(environment, defaults->rows[i].name, defaults->rows[i].value);
+        struct variable *row = &environment->rows[environment->count - 1];
+        row->read = true;
+        row->file = defaults->rows[i].file;
+        row->line = defaults->rows[i].line;
+    }
+    free(service->image_command);
+    service->image_command = variables_expand(environment, command);
+    if (!service->image_command)
+        service->image_command = xstrdup(command);
+    variables_free(defaults);
+    /* A Node.js image often only supplies build tools to a program in another language. */
+    const char *runs = service->command[0] ? service->command : service->image_command;
+    if (runs[0] && import_has_word(service->base, "node") &&
+        !import_has_word(runs, "node|nodemon|npm|npx|yarn|pnpm|pm2|next|nest|tsx|js|mjs"))
+        snprintf(service->base, sizeof service->base, "unknown");
+}
+
+/* The stage that `target` names counts, else the last one.  The service takes over `path`. */
+static void dockerfile_read(const struct compose *compose, struct compose_service *service,
+                            char *path, const char *context)
+{
+    yaml_value build = compose_at(compose, service, "build");
+    const char *wanted = yaml_text(compose->yaml, compose_at(compose, service, "build.target"));
+    char words[PATH_BYTES], stage[128] = "", command[2 * PATH_BYTES];
+    struct text command_text = TEXT_CLEARED(command);
+    struct variables defaults = {0};
+    char *text = path ? document_text(compose, build, service->name, path, true) : NULL;
+    const char *at = text;
+    if (!text) {
+        free(path);
+        return;
+    }
+    service->dockerfile = path;
+    for (uint32_t next = 1, line = 1; instruction_read(&at, &next, words); line = next) {
+        const char *rest = words + strcspn(words, " ");
+        if (build && (strncasecmp(words, "COPY ", 5) == 0 || strncasecmp(words, "ADD ", 4) == 0))
+            copy_read(compose, service, build, context, rest);
+        if (strncasecmp(words, "ENV ", 4) == 0 || strncasecmp(words, "ARG ", 4) == 0)
+            defaults_read(&defaults, rest, (struct source_line){path, line});
+        if (strncasecmp(words, "CMD ", 4) == 0 || strncasecmp(words, "ENTRYPOINT ", 11) == 0) {
+            text_add(&command_text, rest);
+            service->image_command_source = (struct source_line){path, line};
+        }
+        if (strncasecmp(words, "FROM ", 5) != 0)
+            continue;
+        if (wanted && strcmp(stage, wanted) == 0)
+            break;
+        const char *image = rest + strspn(rest, " ");
+        stage[0] = 0;
+        text_clear(&command_text);
+        sscanf(image[0] == '-' ? image + strcspn(image, " ") : image, "%127s %*s %127s",
+               service->base, stage);
+        service->jvm =
+            service->jvm ||
+            import_has(service->base, "temurin|jdk|jre|corretto|maven|gradle|java|zulu|liberica");
+    }
+    /* A general base image gets its JDK from a package, so only the command shows the JVM. */
+    service->jvm = service->jvm || import_has_word(command, "java");
+    image_finish(service, &defaults, command);
+    free(text);
+}
+
+void compose_dockerfile_guess(struct compose *compose, struct compose_service *service,
+                              const char *folder)
+{
+    const struct project *project = compose->import->project;
+    for (unsigned i = 0; i < 2 && project && !service->dockerfile; i++)
+        dockerfile_read(compose, service,
+                        path_join(i == 0 ? folder : project->prefix, "Dockerfile"), ".");
+}
+
+void mounts_read(struct compose *compose, struct compose_service *service)
+{
+    const struct yaml *yaml = compose->yaml;
+    yaml_value build = compose_at(compose, service, "build");
+    const char *context = yaml_text(yaml, build)
+                              ? yaml_text(yaml, build)
+                              : yaml_text(yaml, compose_at(compose, service, "build.context"));
+    const char *name = yaml_text(yaml, compose_at(compose, service, "build.dockerfile"));
+    context = context ? context : ".";
+    char *folder = build ? document_path(compose, build, context) : NULL;
+    if (folder) {
+        char path[PATH_BYTES];
+        snprintf(path, sizeof path, "%s/", folder[0] ? folder : ".");
+        service->context = path_join(folder[0] == '/' ? "/" : "", path);
+        snprintf(path, sizeof path, "%.1000s/%.1000s", context, name ? name : "Dockerfile");
+        dockerfile_read(compose, service, document_path(compose, build, path), context);
+    }
+    free(folder);
+    for (uint32_t level = service->level_count; level > 0; level--) {
+        yaml_value own = service->levels[level - 1];
+        for (yaml_value i = yaml_first(yaml, yaml_at(yaml, own, "volumes"));
+             i && level <= compose_levels(compose, service, "volumes"); i = yaml_next(yaml, i))
+            volume_read(compose, service, i);
+        for (yaml_value i = yaml_first(yaml, yaml_at(yaml, own, "configs"));
+             i && level <= compose_levels(compose, service, "configs"); i = yaml_next(yaml, i))
+            config_read(compose, service, i);
+    }
+}
+
+void mounts_free(struct compose_service *service)
+{
+    for (uint32_t i = 0; i < service->mount_count; i++) {
+        free(service->mounts[i].source);
+        free(service->mounts[i].target);
+    }
+    free(service->mounts);
+    free(service->context);
+    free(service->dockerfile);
+    free(service->image_command);
+}
+
+/* --- looking files up ------------------------------------------------------------------------- */
+
+/* The mount that covers the path: a volume before a copy, the longest, then the last.  NULL: none.
+ */
+static struct compose_mount *mount_over(const struct compose_service *service, const char *path)
+{
+    struct compose_mount *found = NULL;
+    for (uint32_t i = 0; i < service->mount_count && !strstr(path, "/.."); i++) {
+        struct compose_mount *mount = &service->mounts[i];
+        size_t bytes = strlen(mount->target);
+        if (strncmp(path, mount->target, bytes) != 0 || (path[bytes] != 0 && path[bytes] != '/'))
+            continue;
+        if (!found || (found->copied && !mount->copied) || bytes >= strlen(found->target))
+            found = mount;
+    }
+    return found;
+}
+
+static char *path_beside(const struct compose_mount *mount, const char *path)
+{
+    char joined[2 * PATH_BYTES];
+    if (!mount || !mount->source)
+        return NULL;
+    const char *rest = path + strlen(mount->target);
+    size_t bytes = strlen(mount->source);
+    bool here = strcmp(mount->source, ".") == 0 && rest[0];
+    snprintf(joined, sizeof joined, "%s%s", here ? "" : mount->source,
+             rest + (rest[0] && (here || mount->source[bytes - 1] == '/')));
+    return xstrdup(joined);
+}
+
+char *compose_mounted(const struct compose_service *service, const char *path)
+{
+    struct compose_mount *mount = mount_over(service, path);
+    char *beside = path_beside(mount, path);
+    if (beside)
+        mount->read = true;
+    return beside;
+}
+
+static void file_add(const struct compose_service *service, const char *pattern, const char *path,
+                     struct variables *files)
+{
+    struct compose_mount *mount = mount_over(service, path);
+    char *beside =
+        fnmatch(pattern, path, FNM_PATHNAME | FNM_PERIOD) == 0 ? path_beside(mount, path) : NULL;
+    if (beside && import_is_file(service->import, beside) && !variables_find(files, path)) {
+        variables_add(files, path, beside);
+        mount->read = true;
+    }
+    free(beside);
+}
+
+static int by_name(const void *a, const void *b)
+{
+    return strcmp(((const struct variable *)a)->name, ((const struct variable *)b)->name);
+}
+
+void compose_mounted_all(const struct compose_service *service, const char *pattern,
+                         struct variables *files)
+{
+    char folder[PATH_BYTES], path[2 * PATH_BYTES];
+    uint32_t before = files->count;
+    for (uint32_t i = 0; i < service->mount_count; i++)
+        file_add(service, pattern, service->mounts[i].target, files);
+    snprintf(folder, sizeof folder, "%.*s", (int)(path_base(pattern) - pattern), pattern);
+    char *beside = path_beside(mount_over(service, folder), folder);
+    DIR *list = beside ? opendir(beside[0] ? beside : ".") : NULL;
+    for (const struct dirent *entry; list && (entry = readdir(list)) != NULL;) {
+        snprintf(path, sizeof path, "%s%s", folder, entry->d_name);
+        file_add(service, pattern, path, files);
+    }
+    if (list)
+        closedir(list);
+    free(beside);
+    if (files->count > before)
+        qsort(files->rows + before, files->count - before, sizeof *files->rows, by_name);
+}
+
+char *compose_mounted_text(const struct compose_service *service, const char *pattern)
+{
+    struct variables files = {0};
+    char *all;
+    size_t bytes;
+    FILE *to = or_abort(open_memstream(&all, &bytes));
+    compose_mounted_all(service, pattern, &files);
+    for (uint32_t i = 0; i < files.count; i++) {
+        struct error error; /* a dump may be too large, or no text: it says nothing then */
+        char *text = text_file_read(files.rows[i].value, &(size_t){0}, &error);
+        fprintf(to, "%s\n", text ? text : "");
+        free(text);
+    }
+    variables_free(&files);
+    if (fclose(to) != 0)
+        abort();
+    return all;
+}
+
+yaml_value compose_conf_mount(const struct compose_service *service)
+{
+    for (uint32_t i = 0; i < service->mount_count; i++)
+        if (!service->mounts[i].copied && fnmatch("*?.conf", service->mounts[i].target, 0) == 0) {
+            service->mounts[i].read = true;
+            return service->mounts[i].value;
+        }
+    return 0;
+}
+
+char *compose_config_read(const struct compose *compose, const struct compose_service *service,
+                          const char *path)
+{
+    char *text = path ? document_text(compose, service->value, service->name, path, true) : NULL;
+    if (!text)
+        compose_settings_unknown(
+            service, compose_source(compose, service, "command"),
+            tr(compose->import->language, "its configuration file", "설정 파일"));
+    if (!text && !(path && import_skips_link(compose->import, path)))
+        compose_left(compose, service->line, service->name,
+                     service->pod ? "its configuration file was not found in a mounted ConfigMap"
+                                  : "its configuration file was not found next to the Compose file",
+                     service->pod ? "마운트된 ConfigMap에서 설정 파일을 찾지 못했습니다"
+                                  : "Compose 파일이 있는 폴더에서 설정 파일을 찾지 못했습니다");
+    return text;
+}

@@ -1,0 +1,128 @@
+/*
+ * nginx in a compose file, as the files say that its container has.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/import/project/compose/world.h"
+#include "lab/import/formats/nginx/nginx.h"
+
+struct container {
+    struct compose *compose;
+    struct compose_service *service;
+    const char *user; /* what a client does at the first balancer */
+};
+
+/* The official image fills in templates/NAME.template and writes it to conf.d/NAME. */
+static bool files_find(void *user, const char *pattern, struct variables *files)
+{
+    const struct container *container = user;
+    char whole[1024], template[1100];
+    snprintf(whole, sizeof whole, "%s%s", pattern[0] == '/' ? "" : "/etc/nginx/", pattern);
+    if (strncmp(whole, "/etc/nginx/conf.d/", 18) == 0) {
+        snprintf(template, sizeof template, "/etc/nginx/templates/%s.template", whole + 18);
+        compose_mounted_all(container->service, template, files);
+    }
+    compose_mounted_all(container->service, whole, files);
+    return files->count > 0 || strchr(pattern, '*');
+}
+
+static void files_take(struct nginx_file *file, const struct compose_service *service)
+{
+    static const char *const mains[] = {"/etc/nginx/nginx.conf",
+                                        "/opt/bitnami/nginx/conf/nginx.conf",
+                                        "/usr/local/openresty/nginx/conf/nginx.conf"};
+    static const char *const parts[] = {"/etc/nginx/conf.d/*.conf",
+                                        "/opt/bitnami/nginx/conf/server_blocks/*.conf"};
+    const char *option = strstr(service->command, "nginx -c /");
+    char named[256];
+    if (option && sscanf(option + 9, "%255s", named) == 1)
+        nginx_file_include(file, named);
+    for (size_t i = 0; i < sizeof mains / sizeof *mains && file->count == 0; i++)
+        nginx_file_include(file, mains[i]);
+    for (size_t i = 0; i < sizeof parts / sizeof *parts && file->count == 0; i++)
+        nginx_file_include(file, parts[i]);
+    for (uint32_t i = 0; i < service->mount_count && file->count == 0;
+         i++) /* for its own envsubst */
+        if (import_has(service->mounts[i].target, ".template|.tmpl|.tpl"))
+            nginx_file_include(file, service->mounts[i].target);
+}
+
+void compose_nginx_read(struct compose *compose, struct compose_service *service)
+{
+    if (!import_has(service->program, "nginx|openresty"))
+        return;
+    struct nginx_site *site = nginx_site_open(compose->import, compose->plan);
+    struct container container = {compose, service, NULL};
+    struct variables environment = service->environment;
+    environment.keep_unknown = true;
+    site->file.find = files_find;
+    site->file.user = &container;
+    site->file.environment = &environment;
+    files_take(&site->file, service);
+    site->file.user = NULL;
+    site->file.environment = NULL;
+    nginx_site_read(site);
+    if (site->file.count > 0)
+        service->nginx = site;
+    else
+        nginx_site_close(site);
+    for (uint32_t i = 0; service->nginx && i < environment.count; i++)
+        environment.rows[i].read = true; /* by its templates, if at all */
+}
+
+static uint32_t parts_find(void *user, const struct nginx_route *route,
+                           const struct nginx_server *server, char (*names)[PLAN_NAME],
+                           uint32_t room)
+{
+    struct container *container = user;
+    int found = compose_find(container->compose, server->address, strcspn(server->address, ":"));
+    if (found < 0)
+        return 0;
+    struct compose_service *service = &container->compose->services[found];
+    bool store = service->part == PART_STORE && route->tcp;
+    bool web = service->part == PART_SERVER || service->part == PART_STAND_IN ||
+               (service->part == PART_BALANCER && !service->balances);
+    if (!store && !(web && service->user))
+        return 0;
+    uint32_t count = service->made < room ? service->made : room;
+    memcpy(names, service->names, (size_t)count * PLAN_NAME);
+    service->called = service->behind = true;
+    if (!container->user && count > 0)
+        container->user = store ? "op=get" : "op=http";
+    return count;
+}
+
+static void machine_make(void *user, char name[PLAN_NAME])
+{
+    struct container *container = user;
+    compose_machine(container->compose, container->service,
+                    container->service->names[container->service->made], name);
+}
+
+bool compose_nginx_make(struct compose *compose, struct compose_service *service, const char *name)
+{
+    struct container container = {compose, service, NULL};
+    struct nginx_maker maker = {.site = service->nginx,
+                                .name = name,
+                                .parts = parts_find,
+                                .machine = machine_make,
+                                .user = &container};
+    if (!service->nginx)
+        return false;
+    nginx_make(&maker);
+    for (uint32_t i = 1; i < maker.way_count; i++)
+        if (maker.tcp[i] == maker.tcp[0])
+            compose_way_note(service, maker.ways[i], container.user);
+    service->user = container.user;
+    for (uint32_t i = service->nginx->route_count; i-- > 0;) {
+        const struct nginx_route *route = &service->nginx->routes[i];
+        import_fact(compose->import, "timeout_server", NULL,
+                    (struct source_line){route->said->file, route->said->line},
+                    tr(compose->import->language, "this route's proxy_read_timeout is %u s",
+                       "이 라우트의 proxy_read_timeout은 %u초"),
+                    (unsigned)(route->read_ns / SECOND_NS))
+            ->number = (uint32_t)(route->read_ns / SECOND_NS);
+    }
+    return maker.way_count > 0;
+}

@@ -1,0 +1,194 @@
+/*
+ * Prometheus's rule files: an alert whose metrics the lab has becomes an alert of the world.  The
+ * monitor of a world with all imported parts judges each.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/import/project/compose/world.h"
+#include "lab/session/session.h"
+#include "sim/monitor/promql.h"
+
+static const char letters[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_:";
+
+static const struct {
+    const char *metric, *name;
+} exported[] = {
+#define EXPORTED(kind, metric, name, labels) {metric, name},
+#include "lab/output/export/exporters.def"
+};
+
+/* Whose processes an exporter's own `up` is about. */
+static bool is_up_of(const char *name, const struct compose_service *service)
+{
+    if (strcmp(name, "redis_up") == 0)
+        return service->part == PART_STORE;
+    if (strcmp(name, "mysql_up") == 0)
+        return service->part == PART_MYSQL || service->part == PART_MARIADB;
+    return strcmp(name, "pg_up") == 0 && service->part == PART_POSTGRES;
+}
+
+/* The parts that {job="shop"} or {instance="shop:8080"} mean; false: it asks for something else. */
+static bool labels_read(const struct compose *compose, const char *labels,
+                        const struct variables *jobs, struct text *parts)
+{
+    char label[32], value[128], end = 0;
+    if (sscanf(labels, "{ %31[a-z_] = %*[\"']%127[^\"']%*[\"'] %c", label, value, &end) != 3 ||
+        end != '}')
+        return false;
+    int found =
+        strcmp(label, "instance") == 0 ? compose_find(compose, value, strcspn(value, ":")) : -1;
+    const char *job = strcmp(label, "job") == 0 ? variables_find(jobs, value) : NULL;
+    text_add(parts, job ? job
+                    : found >= 0 && compose->services[found].made > 0
+                        ? compose->services[found].names[0]
+                        : "");
+    return parts->used > 0;
+}
+
+/* up{name="a"}, for several (up{name="a"} or up{name="b"}); without parts that of all. */
+static void selector_add(struct text *to, const char *metric, const char *parts)
+{
+    char part[PLAN_NAME];
+    bool several = strchr(parts, ',') != NULL, up = strcmp(metric, "up") == 0;
+    if (!parts[0])
+        text_printf(to, "%s%s", up ? "" : "*.", metric);
+    text_add(to, several ? "(" : "");
+    for (unsigned i = 0; text_list_next(&parts, part, sizeof part); i++) {
+        text_add(to, i > 0 ? " or " : "");
+        TEXT_TEMPLATE(to, "{0}.{1}", part, metric);
+    }
+    text_add(to, several ? ")" : "");
+}
+
+/* Adds the word at `at`, in the lab's names where it is a metric; returns what follows it.  NULL:
+ * its labels mean no part. */
+static const char *word_add(const struct compose *compose, const char *at,
+                            const struct variables *jobs, struct text *to)
+{
+    char name[128], words[1024];
+    struct text parts = TEXT_CLEARED(words);
+    const char *end = at + strspn(at, letters), *metric = NULL;
+    snprintf(name, sizeof name, "%.*s", (int)(end - at), at);
+    if (*end == '{' && !labels_read(compose, end, jobs, &parts))
+        return NULL;
+    for (uint32_t i = 0; i < compose->service_count; i++)
+        for (uint32_t j = 0; j < compose->services[i].made && is_up_of(name, &compose->services[i]);
+             j++) {
+            metric = "up";
+            if (*end != '{')
+                TEXT_TEMPLATE(&parts, "{0}{1}", parts.used > 0 ? "," : "",
+                              compose->services[i].names[j]);
+        }
+    for (size_t i = 0; i < sizeof exported / sizeof *exported && !metric; i++)
+        metric = strcmp(exported[i].name, name) == 0 ? exported[i].metric : NULL;
+    if (metric || strcmp(name, "up") == 0)
+        selector_add(to, metric ? metric : name, words);
+    else
+        text_add(to, strcmp(name, "instance") == 0 ? "name" : name);
+    return *end == '{' ? strchr(end, '}') + 1 : end;
+}
+
+static bool expression_add(const struct compose *compose, const char *at,
+                           const struct variables *jobs, struct text *to)
+{
+    while (at && *at) {
+        if (strchr(letters, *at)) {
+            at = word_add(compose, at, jobs, to);
+            continue;
+        }
+        if (strchr("\"\\#", *at))
+            return false;
+        if ((unsigned char)*at > ' ' || at[strspn(at, " \t\r\n")])
+            text_add_bytes(to, (unsigned char)*at < ' ' ? " " : at, 1);
+        at++;
+    }
+    return at && !to->cut;
+}
+
+/* ShopDown is shop-down. */
+static void name_make(struct plan *plan, char name[PLAN_NAME], const char *from)
+{
+    char words[2 * PLAN_NAME];
+    struct text text = TEXT_CLEARED(words);
+    for (const char *at = from; *at; at++) {
+        if (at > from && *at >= 'A' && *at <= 'Z' && at[-1] >= 'a')
+            text_add_char(&text, '-');
+        text_add_char(&text, *at);
+    }
+    plan_name(plan, name, words, "alert");
+}
+
+static bool alert_make(struct compose *compose, const struct yaml *yaml, yaml_value rule,
+                       const struct variables *jobs, struct session *trial)
+{
+    const char *expr = yaml_text(yaml, yaml_at(yaml, rule, "expr")),
+               *wait = yaml_text(yaml, yaml_at(yaml, rule, "for"));
+    const char *severity =
+        yaml_text(yaml, yaml_at(yaml, yaml_at(yaml, rule, "labels"), "severity"));
+    uint64_t wait_ns = wait ? promql_duration_read(wait, strlen(wait)) : 0;
+    char name[PLAN_NAME], line[PROMQL_BYTES];
+    struct text text = TEXT_CLEARED(line);
+    struct error error;
+    name_make(compose->plan, name, yaml_text(yaml, yaml_at(yaml, rule, "alert")));
+    TEXT_TEMPLATE(&text, "alert {0} \"", name);
+    if (!expr || !expression_add(compose, expr, jobs, &text))
+        return false;
+    text_add(&text, wait_ns > 0 ? "\" for=" : "\"");
+    if (wait_ns > 0)
+        value_add_exact(&text, wait_ns, UNIT_DURATION, NULL);
+    text_add(&text, severity && import_has(severity, "warn|info|ticket|low|none")
+                        ? " severity=ticket"
+                        : "");
+    if (text.cut || !trial || !session_line(trial, line, &error))
+        return false;
+    fprintf(compose->world, "%s\n", line);
+    return true;
+}
+
+/* The world as far as it is written; NULL: it cannot be built. */
+static struct session *trial_open(const struct compose *compose)
+{
+    struct error error;
+    const struct session_options options = {.language = compose->import->language};
+    if (fflush(compose->world) != 0)
+        abort();
+    const char *script = *compose->import->world_text;
+    struct session *trial = session_open(script, strlen(script), &options, &error);
+    if (!trial || session_build(trial) != SESSION_FAILED)
+        return trial;
+    session_close(trial);
+    return NULL;
+}
+
+void compose_rules_make(struct compose *compose, const char *text, const struct variables *jobs)
+{
+    struct yaml *yaml = yaml_open(compose->import, text);
+    if (!yaml)
+        return;
+    struct session *trial = trial_open(compose);
+    for (yaml_value group = yaml_first(yaml, yaml_at(yaml, yaml_root(yaml), "groups")); group;
+         group = yaml_next(yaml, group)) {
+        if (yaml_at(yaml, group, "interval"))
+            compose_left(compose, yaml_line(yaml, yaml_at(yaml, group, "interval")), "interval",
+                         "all alerts use evaluation_interval",
+                         "모든 알림에 evaluation_interval을 적용합니다");
+        for (yaml_value rule = yaml_first(yaml, yaml_at(yaml, group, "rules")); rule;
+             rule = yaml_next(yaml, rule)) {
+            const char *name = yaml_text(yaml, yaml_at(yaml, rule, "alert"));
+            if (!name)
+                compose_left(compose, yaml_line(yaml, rule), "record",
+                             "recording rules are not simulated",
+                             "recording rule은 시뮬레이션하지 않습니다");
+            else if (!alert_make(compose, yaml, rule, jobs, trial))
+                compose_left(compose, yaml_line(yaml, rule), name,
+                             "this rule uses a metric, label or function that is not simulated",
+                             "지원하지 않는 지표, 레이블 또는 함수를 사용하는 규칙입니다");
+            else if (yaml_at(yaml, rule, "keep_firing_for"))
+                compose_left(compose, yaml_line(yaml, rule), "keep_firing_for", "not simulated",
+                             "시뮬레이션하지 않음");
+        }
+    }
+    session_close(trial);
+    yaml_close(yaml);
+}

@@ -1,0 +1,460 @@
+/*
+ * Redis, Valkey and their Sentinels in a compose file: what their flags, their variables and the
+ * files beside it say.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/base/files/alloc.h"
+#include "lab/base/words/words.h"
+#include "lab/import/project/compose/world.h"
+
+/* --- what it copies
+ * ------------------------------------------------------------------------------- */
+
+/* The store behind the words replicaof or slaveof, HOST PORT, which are taken away. */
+static int master_take(const struct compose *compose, struct flag *flags, uint32_t *count)
+{
+    for (uint32_t i = 0; i + 1 < *count; i++) {
+        const char *word = flags[i].words;
+        if (strcmp(word, "--replicaof") != 0 && strcmp(word, "--slaveof") != 0)
+            continue;
+        const char *host = flags[i + 1].words; /* "HOST PORT" may be one word */
+        int master = compose_find(compose, host, strcspn(host, " "));
+        uint32_t taken = strchr(host, ' ') || i + 2 >= *count ? 2 : 3;
+        for (uint32_t j = i; j < i + taken; j++)
+            free(flags[j].words);
+        memmove(flags + i, flags + i + taken, (*count - i - taken) * sizeof *flags);
+        *count -= taken;
+        return master;
+    }
+    return -1;
+}
+
+static int master_of_text(const struct compose *compose, const char *text)
+{
+    const char *at = text, *line;
+    size_t bytes;
+    while ((line = import_line(&at, &bytes)) != NULL) {
+        size_t word = strcspn(line, " \t\r\n");
+        bool copies = word == 9 && strncmp(line, "replicaof", 9) == 0;
+        if (!copies && (word != 7 || strncmp(line, "slaveof", 7) != 0))
+            continue;
+        const char *host = line + word + strspn(line + word, " \t");
+        return compose_find(compose, host, strcspn(host, " \t\r\n"));
+    }
+    return -1;
+}
+
+const char *compose_store_variable(const struct compose_service *service, const char *name)
+{
+    char redis[64], valkey[64];
+    snprintf(redis, sizeof redis, "REDIS_%s", name);
+    snprintf(valkey, sizeof valkey, "VALKEY_%s", name);
+    const char *value = compose_variable(service, redis);
+    value = value ? value : compose_variable(service, valkey);
+    return value ? value : "";
+}
+
+/* Bitnami's image: REDIS_REPLICATION_MODE=replica and REDIS_MASTER_HOST. */
+static int master_of_variables(const struct compose *compose, const struct compose_service *service)
+{
+    const char *mode = compose_store_variable(service, "REPLICATION_MODE");
+    const char *host = compose_store_variable(service, "MASTER_HOST");
+    host = host[0] ? host : compose_store_variable(service, "PRIMARY_HOST");
+    bool copies = strcmp(mode, "slave") == 0 || strcmp(mode, "replica") == 0;
+    return copies ? compose_find(compose, host, strlen(host)) : -1;
+}
+
+/* --- its settings
+ * --------------------------------------------------------------------------------- */
+
+static void setting_take(struct settings *settings, const struct compose_service *service,
+                         const char *name, const char *value)
+{
+    char line[512];
+    snprintf(line, sizeof line, "%s %s", name, value);
+    settings_take(settings, line, strlen(line), service->line);
+}
+
+/* A file where Bitnami's image looks for it; false: none is mounted there. */
+static bool image_file_take(const struct compose *compose, const struct compose_service *service,
+                            struct settings *settings, const char *name)
+{
+    char inside[128];
+    const char *program = strstr(service->program, "valkey") ? "valkey" : "redis";
+    snprintf(inside, sizeof inside, "/opt/bitnami/%s/mounted-etc/%s", program, name);
+    char *path = compose_mounted(service, inside);
+    char *text = path ? compose_config_read(compose, service, path) : NULL;
+    if (text)
+        settings_take_flags(settings, &(struct flag){path, service->line, 1}, 1);
+    free(text);
+    free(path);
+    return text != NULL;
+}
+
+/* Bitnami's image sets `appendonly yes` itself; REDIS_RDB_POLICY is "900#1 60#1000". */
+static void variables_take(const struct compose *compose, const struct compose_service *service,
+                           struct settings *settings)
+{
+    const char *image = service->image;
+    const char *log = compose_store_variable(service, "AOF_ENABLED");
+    const char *rules = compose_store_variable(service, "RDB_POLICY");
+    bool valkey = strstr(service->program, "valkey") != NULL;
+    if (!strstr(image, "bitnami") ||
+        image_file_take(compose, service, settings, valkey ? "valkey.conf" : "redis.conf"))
+        return;
+    setting_take(settings, service, "appendonly", strcmp(log, "no") == 0 ? "no" : "yes");
+    if (strcmp(compose_store_variable(service, "RDB_POLICY_DISABLED"), "yes") == 0)
+        setting_take(settings, service, "save", "\"\"");
+    char *save = xstrdup(rules);
+    for (char *c = save; *c; c++)
+        if (*c == '#')
+            *c = ' ';
+    if (save[0])
+        setting_take(settings, service, "save", save);
+    free(save);
+    image_file_take(compose, service, settings, "overrides.conf");
+}
+
+/* redis-server reads no file that its command does not name, though people mount one. */
+static void unread_say(const struct compose *compose, const struct compose_service *service,
+                       const struct flag *flags, uint32_t count, uint32_t first)
+{
+    bool official =
+        strcmp(service->program, "redis") == 0 || strcmp(service->program, "valkey") == 0;
+    const char *image = service->image;
+    bool named = first < count && flags[first].words[0] != '-';
+    bool plain = count == 0 || flags[0].words[0] == '-' || command_line_is(flags[0].words);
+    yaml_value mount = compose_conf_mount(service);
+    if (official && image[0] && !strstr(image, "bitnami") && !named && plain && mount &&
+        !compose_at(compose, service, "entrypoint"))
+        compose_left(compose, yaml_line(compose->yaml, mount), service->name,
+                     "this file is mounted, but Redis does not read it because `command` does not "
+                     "refer to it",
+                     "마운트되어 있지만 `command`에 지정되지 않아 Redis가 읽지 않는 파일입니다");
+}
+
+static void more_flags_take(const struct compose_service *service, struct settings *settings,
+                            const char *name)
+{
+    uint32_t count;
+    struct flag *flags =
+        flags_split(compose_store_variable(service, name), service->line, 1, &count);
+    if (count > 0)
+        settings_take_flags(settings, flags, count);
+    flags_free(flags, count);
+}
+
+/* The words behind redis-server; the image puts the name itself before options and a file. */
+static uint32_t first_flag(const struct flag *flags, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++)
+        if (command_line_is(flags[i].words) || strstr(flags[i].words, "valkey-server"))
+            return i + 1;
+    bool bare = count > 0 && (flags[0].words[0] == '-' || strstr(flags[0].words, ".conf"));
+    return bare ? 0 : count;
+}
+
+/* An absolute path names a file in the container, which the import does not follow. */
+static void includes_check(const struct compose_service *service, const char *text)
+{
+    if (strncmp(text, "include /", 9) == 0 || strstr(text, "\ninclude /"))
+        compose_settings_unknown(
+            service, service->source,
+            tr(service->import->language, "an included file", "include한 파일"));
+}
+
+/* A variable that is set only in production leaves an option without its value. */
+static void empty_options_drop(const struct compose_service *service, struct flag *flags,
+                               uint32_t first, uint32_t *count)
+{
+    uint32_t kept = first;
+    for (uint32_t i = first; i < *count; i++) {
+        const char *word = flags[i].words;
+        bool has_value = i + 1 < *count && strncmp(flags[i + 1].words, "--", 2) != 0;
+        if (has_value || strncmp(word, "--", 2) != 0 ||
+            !word_listed(word + 2, "requirepass masterauth port maxmemory maxmemory-policy")) {
+            flags[kept++] = flags[i];
+            continue;
+        }
+        import_note(service->import,
+                    tr(service->import->language, "The option %s of %s has no value.",
+                       "%s 옵션(%s)에 값이 없습니다."),
+                    word, service->name);
+        free(flags[i].words);
+    }
+    *count = kept;
+}
+
+/* Returns the service that it is a copy of, or -1. */
+static int settings_read(struct compose *compose, const struct compose_service *service,
+                         struct settings *settings)
+{
+    uint32_t count;
+    struct flag *flags = compose_command(compose, service, &count);
+    if (count == 0 && service->image_command[0]) {
+        flags_free(flags, count);
+        flags = flags_split(service->image_command, service->line, 1, &count);
+    }
+    int master = master_take(compose, flags, &count);
+    uint32_t first = first_flag(flags, count);
+    /* A script with conditions can start Redis in several ways, so none of its options is certain.
+     */
+    const bool has_branches =
+        import_has_word(service->command, "then") && import_has_word(service->command, "fi");
+    first = has_branches ? count : first;
+    if (has_branches ||
+        (count > 0 && first == count && !import_has(flags[count - 1].words, "-server")))
+        compose_settings_unknown(
+            service, compose_source(compose, service, "command"),
+            tr(compose->import->language, "its start script", "시작 스크립트"));
+    empty_options_drop(service, flags, first, &count);
+    variables_take(compose, service, settings);
+    if (strstr(service->program, "-cluster") && compose_store_variable(service, "NODES")[0])
+        setting_take(settings, service, "cluster-enabled", "yes");
+    unread_say(compose, service, flags, count, first);
+    const struct compose_mount *mount =
+        first < count ? compose_inline_next(service, flags[first].words, NULL) : NULL;
+    if (mount) {
+        settings_take_inline(settings, mount->text, mount->place);
+        includes_check(service, mount->text);
+        master = master >= 0 ? master : master_of_text(compose, mount->text);
+        first++;
+    } else if (first < count && flags[first].words[0] != '-') {
+        char *path = compose_mounted(service, flags[first].words);
+        char *text = compose_config_read(compose, service, path);
+        if (text) {
+            includes_check(service, text);
+            int other = master_of_text(compose, text);
+            master = master >= 0 ? master : other;
+            free(flags[first].words);
+            flags[first].words = path;
+        } else {
+            free(path);
+            /* Redis takes one file, so a further word may be the value of a mistyped option. */
+            while (first < count && flags[first].words[0] != '-')
+                first++;
+        }
+        free(text);
+    }
+    if (first < count)
+        settings_take_flags(settings, flags + first, count - first);
+    more_flags_take(service, settings, "EXTRA_FLAGS");
+    more_flags_take(service, settings, "ARGS");
+    flags_free(flags, count);
+    return master >= 0 ? master : master_of_variables(compose, service);
+}
+
+void compose_store_make(struct compose *compose, struct compose_service *service, const char *name)
+{
+    char machine[PLAN_NAME];
+    struct settings *settings = settings_open(compose->import, name, "host");
+    if (!settings)
+        return;
+    int found = settings_read(compose, service, settings);
+    const struct compose_service *master = found >= 0 ? &compose->services[found] : NULL;
+    if (master && master != service && master->part == PART_STORE)
+        compose_make(compose, (uint32_t)found);
+    settings_end(settings);
+    compose_machine(compose, service, name, machine);
+    fprintf(compose->import->world, "add store %s on %s", name, machine);
+    settings_print(settings);
+    if (master && master->made > 0 && master != service && master->part == PART_STORE) {
+        fprintf(compose->import->world, " replicaof=%s", master->address);
+        service->copies = (uint32_t)found + 1;
+    }
+    fputc('\n', compose->import->world);
+    service->user = service->copies ? NULL : "op=set";
+    text_add(&TEXT_CLEARED(service->data_directory), settings_directory(settings));
+    service->cluster = settings_has(settings, "cluster-enabled");
+    const struct source_line source =
+        settings_source(settings, "appendonly", compose_source(compose, service, "command"));
+    if (settings_has(settings, "appendonly"))
+        import_fact(compose->import, "appendonly", NULL, source, "%s",
+                    tr(compose->import->language, "appendonly is on", "appendonly가 켜져 있음"));
+    else if (!facts_find_unknown(&compose->import->facts, name, "appendonly", NULL))
+        import_fact(compose->import, "appendonly", NULL, source, "%s",
+                    tr(compose->import->language, "appendonly is off", "appendonly가 꺼져 있음"));
+    settings_close(settings);
+}
+
+/* memcached keeps nothing on disk, and drops the oldest keys past -m megabytes, 64 without it. */
+void compose_memcached_make(struct compose *compose, struct compose_service *service,
+                            const char *name)
+{
+    const char *option = strstr(service->command, "-m "),
+               *longer = strstr(service->command, "--memory-limit=");
+    const char *size = option   ? option + 3
+                       : longer ? longer + 15
+                                : compose_variable(service, "MEMCACHED_CACHE_SIZE");
+    unsigned long megabytes = size ? strtoul(size, NULL, 10) : 0;
+    fprintf(compose->import->world,
+            tr(compose->import->language,
+               "# %s: memcached is simulated as Redis without persistence\n",
+               "# %s: memcached 대신 영속화를 끈 Redis를 사용합니다.\n"),
+            name);
+    compose_part_begin(compose, service, "store", name);
+    fprintf(compose->import->world, " save=\"\" maxmemory=%lumb maxmemory-policy=allkeys-lru\n",
+            megabytes > 0 && megabytes < 1000000 ? megabytes : 64);
+    service->user = "op=set";
+}
+
+/* --- Sentinels
+ * -------------------------------------------------------------------------------------- */
+
+struct watch {
+    int store;                                                          /* -1: not said */
+    unsigned long quorum, down_after, failover_timeout, parallel_syncs; /* 0: not said */
+};
+
+/* `sentinel NAME MASTER VALUE` anywhere in a text: of a file, or of an echo into one. */
+static void watch_read(const struct compose *compose, const char *text, struct watch *watch)
+{
+    static const char *const names[] = {"sentinel down-after-milliseconds",
+                                        "sentinel failover-timeout", "sentinel parallel-syncs"};
+    unsigned long *const numbers[] = {&watch->down_after, &watch->failover_timeout,
+                                      &watch->parallel_syncs};
+    char master[64], host[64];
+    const char *monitor = strstr(text, "sentinel monitor ");
+    unsigned long port, quorum;
+    if (monitor &&
+        sscanf(monitor, "sentinel monitor %63s %63s %lu %lu", master, host, &port, &quorum) == 4) {
+        watch->store = compose_find(compose, host, strlen(host));
+        watch->quorum = quorum;
+    }
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        const char *at = strstr(text, names[i]);
+        if (at)
+            sscanf(at + strlen(names[i]), " %63s %lu", master, numbers[i]);
+    }
+}
+
+static void watch_variables(const struct compose *compose, const struct compose_service *service,
+                            struct watch *watch)
+{
+    static const char *const quorums[] = {"REDIS_SENTINEL_QUORUM", "SENTINEL_QUORUM", "QUORUM"};
+    static const char *const silences[] = {"REDIS_SENTINEL_DOWN_AFTER_MILLISECONDS",
+                                           "SENTINEL_DOWN_AFTER", "DOWN_AFTER"};
+    static const char *const timeouts[] = {"REDIS_SENTINEL_FAILOVER_TIMEOUT", "SENTINEL_FAILOVER",
+                                           "FAILOVER_TIMEOUT"};
+    const char *host = compose_store_variable(service, "MASTER_HOST");
+    if (host[0])
+        watch->store = compose_find(compose, host, strlen(host));
+    for (size_t i = 0; i < 3; i++) {
+        const char *quorum = compose_variable(service, quorums[i]);
+        const char *silence = compose_variable(service, silences[i]);
+        const char *timeout = compose_variable(service, timeouts[i]);
+        watch->quorum = quorum ? strtoul(quorum, NULL, 10) : watch->quorum;
+        watch->down_after = silence ? strtoul(silence, NULL, 10) : watch->down_after;
+        watch->failover_timeout = timeout ? strtoul(timeout, NULL, 10) : watch->failover_timeout;
+    }
+}
+
+/* Where nothing says it: a store that it depends on, or any, and of them no replica. */
+static int store_near(const struct compose *compose, const struct compose_service *service)
+{
+    for (uint32_t i = 0; i < service->use_count; i++) {
+        const struct compose_service *used = &compose->services[service->uses[i].service];
+        if (used->part == PART_STORE && !used->copies)
+            return (int)service->uses[i].service;
+    }
+    for (uint32_t i = 0; i < compose->service_count; i++)
+        if (compose->services[i].part == PART_STORE && !compose->services[i].copies)
+            return (int)i;
+    return -1;
+}
+
+static void watch_add(FILE *to, const char *name, unsigned long number, unsigned long most)
+{
+    if (number > 0 && number <= most)
+        fprintf(to, " %s=%lu", name, number);
+}
+
+void compose_sentinel_make(struct compose *compose, struct compose_service *service,
+                           const char *name)
+{
+    struct watch watch = {.store = -1};
+    char machine[PLAN_NAME];
+    uint32_t count;
+    struct flag *flags = compose_command(compose, service, &count);
+    for (uint32_t i = 0; i < compose->service_count; i++) /* which of them are replicas? */
+        if (compose->services[i].part == PART_STORE)
+            compose_make(compose, i);
+    watch_variables(compose, service, &watch);
+    for (uint32_t i = 0; i < count; i++) {
+        watch_read(compose, flags[i].words, &watch);
+        bool conf = strstr(flags[i].words, ".conf") && !strchr(flags[i].words, ' ');
+        char *path = conf ? compose_mounted(service, flags[i].words) : NULL;
+        char *text = conf ? compose_config_read(compose, service, path) : NULL;
+        if (text)
+            watch_read(compose, text, &watch);
+        free(text);
+        free(path);
+    }
+    flags_free(flags, count);
+    watch.store = watch.store >= 0 ? watch.store : store_near(compose, service);
+    if (watch.store < 0 || compose->services[watch.store].part != PART_STORE ||
+        compose->services[watch.store].made == 0) {
+        compose_left(compose, service->line, service->name,
+                     "this Sentinel does not monitor any Redis server in this file",
+                     "감시 대상인 Redis가 이 파일에 없습니다");
+        service->none = true;
+        return;
+    }
+    service->watches = (uint32_t)watch.store + 1;
+    compose_machine(compose, service, name, machine);
+    FILE *to = compose->import->world;
+    fprintf(to, "add sentinel %s on %s watch=%s", name, machine,
+            compose->services[watch.store].address);
+    watch_add(to, "quorum", watch.quorum, 1000);
+    watch_add(to, "down-after-milliseconds", watch.down_after, 1000000000);
+    watch_add(to, "failover-timeout", watch.failover_timeout, 1000000000);
+    watch_add(to, "parallel-syncs", watch.parallel_syncs, 1000);
+    fputc('\n', to);
+}
+
+/* Is the service one of those that are named together: the Sentinels of a store, the nodes of its
+ * cluster, the brokers of a log? */
+static bool is_named(const struct compose_service *asked, uint32_t place,
+                     const struct compose_service *service)
+{
+    if (asked->part == PART_LOG || asked->cluster)
+        return asked->group && service->group == asked->group;
+    return asked->part == PART_STORE && service->watches == place + 1;
+}
+
+bool compose_has_via(const struct compose *compose, uint32_t place)
+{
+    const struct compose_service *asked = &compose->services[place];
+    for (uint32_t i = 0; i < compose->service_count && asked->part == PART_STORE; i++)
+        if (is_named(asked, place, &compose->services[i]))
+            return true;
+    return false;
+}
+
+void compose_way_add(const struct compose *compose, uint32_t place, const char *key,
+                     struct text *way)
+{
+    const struct compose_service *asked = &compose->services[place];
+    unsigned count = 0;
+    text_add_char(way, ' ');
+    for (uint32_t i = 0; i < compose->service_count; i++) {
+        const struct compose_service *service = &compose->services[i];
+        for (uint32_t j = 0; is_named(asked, place, service) && j < service->made; j++) {
+            const char *first = asked->part == PART_LOG ? key : "via";
+            text_add(way, count == 0 ? first : "");
+            text_add(way, count++ == 0 ? "=" : ",");
+            text_add(way, service->names[j]);
+        }
+    }
+    if (count == 0)
+        text_printf(way, "%s=%s", key, asked->address);
+}
+
+void compose_way_put(const struct compose *compose, uint32_t place, const char *key)
+{
+    char words[1024];
+    compose_way_add(compose, place, key, &TEXT_CLEARED(words));
+    fputs(words, compose->import->world);
+}

@@ -1,0 +1,26 @@
+/* Turns what an app's Java and Kotlin sources show into facts about the current component. */
+#ifndef LAB_IMPORT_PROJECT_SOURCE_EVIDENCE_H
+#define LAB_IMPORT_PROJECT_SOURCE_EVIDENCE_H
+
+#include "lab/import/project/spring/applications.h"
+
+/* Returns the app's next call of this kind, or its first if `call` is NULL. */
+const struct source_call *source_call_next(const struct compose *compose,
+                                           const struct compose_service *service,
+                                           const struct source_call *call, enum call_kind kind);
+/* Returns the RedisTemplate call that most requests are likely to make, or NULL. */
+const struct source_call *source_redis_call(const struct compose *compose,
+                                            const struct compose_service *service);
+/* Records a fact that names the call and its method. */
+void source_call_cite(struct compose *compose, const char *key, const char *target,
+                      const struct source_call *call);
+/* If the app has endpoints but none leads to its main call, it is unknown whether requests wait. */
+void source_request_check(struct compose *compose, const struct compose_service *service,
+                          const char *target, const struct source_call *call);
+/* Records how the service uses this backend.  The service may be no Spring app. */
+void source_backend_facts(struct compose *compose, const struct compose_service *service,
+                          const struct compose_service *used);
+/* Records the HTTP calls and the sends that the app makes inside @Transactional. */
+void source_transaction_facts(struct compose *compose, const struct compose_service *service);
+
+#endif

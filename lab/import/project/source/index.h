@@ -1,0 +1,129 @@
+/* The methods of a project's Java and Kotlin sources, and the calls in their bodies. */
+#ifndef LAB_IMPORT_PROJECT_SOURCE_INDEX_H
+#define LAB_IMPORT_PROJECT_SOURCE_INDEX_H
+
+#include "lab/import/project/source/tokens.h"
+
+#define SUPERTYPES_MAX 4
+
+/* What the annotations and modifiers of a method or its class say. */
+enum method_flag {
+    METHOD_TRANSACTIONAL = 1 << 0,
+    METHOD_READ_ONLY = 1 << 1,
+    METHOD_NO_TRANSACTION = 1 << 2, /* Its own @Transactional, or that of its class, starts none. */
+    METHOD_ASYNC = 1 << 3,
+    METHOD_JOB = 1 << 4, /* A scheduler or a message listener runs it. */
+    METHOD_ENDPOINT = 1 << 5,
+    METHOD_REMOTE = 1 << 6, /* It belongs to a Feign client or an HTTP interface. */
+    METHOD_UNSAFE = 1 << 7, /* Its mapping is POST, PUT, PATCH or DELETE. */
+    METHOD_FUTURE = 1 << 8, /* It returns a Future or a reactive type. */
+    METHOD_OUTBOX = 1 << 9,
+    METHOD_FILTER = 1 << 10, /* Spring runs it before the endpoint of most requests. */
+    METHOD_TIMED = 1 << 11,  /* Its file mentions a timeout, which may apply to its calls. */
+    METHOD_FEIGN = 1 << 12,
+    METHOD_MEMBER = 1 << 13 /* It is neither static nor outside a class, so no import reaches it. */
+};
+
+/* What starts the paths to a method.  If there are several, the last in this list counts. */
+enum entry {
+    ENTRY_UNDECIDED,
+    ENTRY_NONE, /* It is in a shared module or under another profile, and the app never calls it. */
+    ENTRY_BACKGROUND,
+    ENTRY_UNTRACED, /* The sources show no caller, so a request may run it. */
+    ENTRY_REQUEST,
+    ENTRY_FILTER
+};
+
+struct source_method {
+    uint64_t name, type, supertypes[SUPERTYPES_MAX]; /* Hashes of simple names. */
+    char *title;                                     /* "OrderService.place" */
+    struct source_line transaction;                  /* Its @Transactional. */
+    char *profile;                                   /* The condition of its @Profile, or "". */
+    char service[48]; /* The service that its @FeignClient names, or "". */
+    uint32_t module, flags;
+    /* These two describe the app that was selected last. */
+    enum entry entry;
+    bool is_shared; /* Its module is a library that other apps may contain too. */
+};
+
+enum call_kind { CALL_OTHER, CALL_HTTP, CALL_KAFKA, CALL_RABBIT, CALL_REDIS, CALL_BLOCKING_READ };
+
+enum http_client {
+    HTTP_OTHER, /* An HTTP interface, or the client of the JDK or Apache. */
+    HTTP_REST_TEMPLATE,
+    HTTP_REST_CLIENT,
+    HTTP_WEB_CLIENT,
+    HTTP_OKHTTP,
+    HTTP_FEIGN
+};
+
+/* When a call runs, relative to the method that contains it. */
+enum call_timing {
+    TIMING_INLINE,
+    TIMING_IN_CATCH,
+    TIMING_UNKNOWN, /* It is in a callback, or nothing waits for its result. */
+    TIMING_BACKGROUND
+};
+
+struct source_call {
+    uint64_t name, type; /* The type of the receiver is 0 if it is unknown. */
+    struct source_line place;
+    uint32_t method;  /* The method that contains it. */
+    uint32_t wait_ms; /* Of a blocking read, or 0 if it is unknown. */
+    enum call_kind kind;
+    enum http_client client;
+    enum call_timing timing;
+    bool is_unsafe, is_on_this;
+    const char *service; /* That of the Feign method which it calls, or NULL. */
+    char *title;         /* "RestTemplate.postForObject", or NULL for CALL_OTHER. */
+};
+
+struct source_index {
+    struct source_method *methods;
+    struct source_call *calls;
+    uint32_t method_count, call_count;
+    struct source_call **calls_by_name;
+    const void *selected; /* The app that the entries of the methods belong to. */
+    bool has_async;       /* Without @EnableAsync, an @Async method runs on its caller's thread. */
+};
+
+/* A variable, whose name is visible between the tokens `from` and `to`. */
+struct declaration {
+    uint64_t name;
+    uint32_t type, from, to; /* The type is a token, or 0 if it is unknown. */
+};
+
+/* One file that is being indexed. */
+struct source_scan {
+    struct source_index *index;
+    const struct source_file *file;
+    struct declaration *declarations;
+    uint32_t declaration_count, module;
+    bool has_timeout, has_outbox, is_runner;
+};
+
+/* --- index.c --- */
+
+/* Adds a file, whose path must outlive the index. */
+void source_index_add(struct source_index *index, const struct source_file *file, uint32_t module);
+void source_index_free(struct source_index *index);
+
+/* --- callers.c --- */
+
+/* Resolves what depends on other files, once all have been added. */
+void source_index_finish(struct source_index *index);
+enum entry source_call_entry(struct source_index *index, const struct source_call *call);
+/* Whether only its own class calls the method, outside a transaction.  Its @Transactional then has
+ * no effect. */
+bool source_method_bypasses_proxy(const struct source_index *index,
+                                  const struct source_method *method);
+
+/* --- calls.c --- */
+
+void declarations_find(struct source_scan *scan);
+/* Adds the calls of the index's last method, whose body is between these two tokens. */
+void calls_scan(struct source_scan *scan, uint32_t open, uint32_t close);
+/* Returns "Type.name", which the caller frees. */
+char *source_title(const struct source_file *file, uint32_t type, uint32_t name);
+
+#endif

@@ -1,0 +1,55 @@
+/* Splits Java and Kotlin into words and punctuation.  Comments and strings yield no tokens. */
+#ifndef LAB_IMPORT_PROJECT_SOURCE_TOKENS_H
+#define LAB_IMPORT_PROJECT_SOURCE_TOKENS_H
+
+#include "lab/import/common/project.h"
+
+struct code_token {
+    const char *at;
+    uint32_t bytes, line;
+    uint32_t parent;  /* The bracket that encloses it, or 0. */
+    uint32_t partner; /* For a bracket, the other one.  Any other token is its own partner. */
+};
+
+#define SOURCE_PROFILES_MAX 32
+
+/* The class or method that a @Profile annotates, as a range of the file's `code`. */
+struct profile_range {
+    const char *from, *to;
+    char condition[96]; /* "!test", or "dev,local" for a list. */
+};
+
+/* Both texts have the file's offsets and lines, because blanks replace what is removed. */
+struct source_file {
+    const char *path;
+    char *text;                /* Without comments and imports. */
+    char *code;                /* Also without strings. */
+    struct code_token *tokens; /* From 1 to `end` - 1.  Those at 0 and `end` are empty. */
+    uint32_t end;
+    bool is_kotlin;
+    struct profile_range profiles[SOURCE_PROFILES_MAX];
+    uint32_t profile_count;
+};
+
+/* Returns false if the file cannot be read.  The path must outlive the result. */
+bool source_open(struct source_file *file, const char *path);
+void source_close(struct source_file *file);
+/* Returns only the `code` of a file, which the caller frees, or NULL. */
+char *source_code_read(const char *path);
+
+/* Returns the condition of the innermost @Profile around this place in `code`, or "". */
+const char *source_profile_at(const struct source_file *file, const char *at);
+
+/* An index outside the file gives an empty token. */
+const struct code_token *token_at(const struct source_file *file, uint32_t index);
+/* Whether the token is one of the words "a b c".  A word that ends with * is a prefix. */
+bool token_is(const struct source_file *file, uint32_t index, const char *words);
+bool token_is_name(const struct source_file *file, uint32_t index);
+/* Returns the first such token from `from` to `to` - 1, at any depth, or 0. */
+uint32_t token_find(const struct source_file *file, uint32_t from, uint32_t to, const char *words);
+/* Returns the next token at the same depth. */
+uint32_t token_next(const struct source_file *file, uint32_t index);
+/* Equal names have equal hashes, which are never 0. */
+uint64_t token_hash(const struct source_file *file, uint32_t index);
+
+#endif

@@ -1,0 +1,52 @@
+/* The Spring Boot applications among the services. */
+#ifndef LAB_IMPORT_COMPOSE_SPRING_H
+#define LAB_IMPORT_COMPOSE_SPRING_H
+
+#include "lab/import/project/compose/file.h"
+#include "lab/import/project/spring/modules.h"
+#include "lab/import/project/spring/properties.h"
+
+struct spring {
+    struct properties properties;
+    struct spring_app app; /* It has no modules if only an image is known. */
+    char name[64];         /* spring.application.name, or "". */
+    char profiles[64];     /* Those that were selected, without their groups, or "". */
+    bool is_profile_assumed;
+    uint32_t version; /* Of Spring Boot, as 100 * major + minor, or 0 if it is unknown. */
+    uint32_t version_line;
+    char *version_file, *git_file;
+    struct variables imported; /* The names are the paths that spring.config.import has loaded. */
+    /* If it has a file, it names configuration that was not read and can change any property. */
+    struct source_line unread_source;
+    char unread_reason[400];
+};
+
+/* Gives each Spring service its properties, and adds the apps that no deployment file mentions. */
+void compose_spring_attach(struct compose *compose);
+/* Makes the service a Spring app.  `module` is NULL if only its image is known. */
+void spring_load(struct compose *compose, struct compose_service *service,
+                 struct spring_module *module);
+void spring_free(struct spring *spring);
+/* The resolved value of a property, or "".  The service may be no Spring app. */
+const char *spring_value(const struct compose_service *service, const char *name,
+                         char value[PROPERTY_VALUE_BYTES]);
+/* Where the app's own files have one of these keys, even if a variable overrides it.  That is where
+ * a missing setting belongs. */
+struct source_line spring_key_place(const struct compose_service *service, const char *keys,
+                                    struct source_line otherwise);
+/* Where the app's sources use this feature.  The file is NULL if they do not, or are unknown. */
+struct source_line spring_feature(const struct compose_service *service,
+                                  enum spring_feature feature);
+bool spring_has_sources(const struct compose_service *service);
+bool spring_depends_on(const struct compose_service *service, const char *words);
+/* Whether @Cacheable stores its values in Redis. */
+bool spring_caches_in_redis(const struct compose_service *service);
+/* Zuul sends a request through Ribbon unless its route has a URL. */
+bool spring_uses_ribbon(const struct compose_service *service, const char *target);
+
+/* compose/backends.c: follows the addresses in a service's settings, and adds the databases and
+ * other backends that run outside the deployment files. */
+void compose_backends_find(struct compose *compose, struct compose_service *service);
+void compose_upstreams_find(struct compose *compose, struct compose_service *nginx);
+
+#endif

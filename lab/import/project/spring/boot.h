@@ -1,0 +1,32 @@
+/* An app's Spring Boot version, and the settings that this version or the app's code ignores. */
+#ifndef LAB_IMPORT_PROJECT_SPRING_BOOT_H
+#define LAB_IMPORT_PROJECT_SPRING_BOOT_H
+
+#include "lab/import/project/spring/applications.h"
+
+/* boot_version.c: looks in the build files of this folder and of those above it. */
+void boot_version_find(struct compose *compose, struct spring *spring, const char *folder);
+/* Records the version, the configuration that was not read, and obsolete keys. */
+void boot_facts_add(struct compose *compose, const struct compose_service *service);
+/* Returns a property that the app's version of Spring Boot reads, or NULL.  If it is set but
+ * ignored, this records FACT_NO_EFFECT.  If that cannot be decided, the fact `key` is unknown. */
+const struct property *boot_setting_find(struct compose *compose,
+                                         const struct compose_service *service, const char *name,
+                                         const char *key, const char *target);
+/* Why a setting has no effect: the responsible line, a sentence about it, and what to change. */
+struct bypass {
+    struct source_line source;
+    const char *detail, *remedy;
+};
+
+/* Records that a bean bypasses this property, if it is set.  Returns false instead if
+ * the app may read the property itself. */
+bool boot_setting_bypass(struct compose *compose, const struct compose_service *service,
+                         const char *name, const char *target, struct bypass bypass);
+/* Returns where the app's sources first have one of the words "a|b".  Comments and the code of
+ * other profiles never count.  Strings count only on request, because they name properties. */
+struct source_line spring_code_find(const struct compose *compose,
+                                    const struct compose_service *service, const char *words,
+                                    bool with_strings);
+
+#endif

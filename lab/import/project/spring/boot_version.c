@@ -1,0 +1,147 @@
+/* Reads the version of Spring Boot from Gradle and Maven files. */
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/base/files/alloc.h"
+#include "lab/import/project/spring/boot.h"
+
+#define BUILD_FILES                                                                                \
+    "build.gradle build.gradle.kts pom.xml gradle.properties gradle/libs.versions.toml "           \
+    "settings.gradle settings.gradle.kts buildSrc/build.gradle buildSrc/build.gradle.kts "         \
+    "build-logic/build.gradle build-logic/build.gradle.kts buildSrc/src/main/kotlin/Versions.kt "  \
+    "buildSrc/src/main/kotlin/Version.kt buildSrc/src/main/kotlin/Dependencies.kt"
+/* Build files spell the version in many ways, but the letters before the number are few. */
+#define COORDINATES                                                                                \
+    "orgspringframeworkbootversion|springbootgradleplugin|springbootdependencies|"                 \
+    "springbootgradlepluginversion|springbootdependenciesversion|"                                 \
+    "springbootstarterparentartifactidversion|springbootdependenciesartifactidversion|"            \
+    "springbootmavenpluginartifactidversion"
+#define USUAL_VARIABLES "springbootversion|springboot"
+#define VARIABLE_BYTES  64
+
+struct version_search {
+    /* The variable to look for, or "" to look for Spring Boot's own names. */
+    char wanted[VARIABLE_BYTES];
+    /* The first variable that stands in place of a number after Spring Boot's coordinates. */
+    char referenced[VARIABLE_BYTES];
+};
+
+static bool is_name_char(char c)
+{
+    return isalnum((unsigned char)c) || c == '-' || c == '_' || c == '.';
+}
+
+/* Returns 100 * major + minor, or 0 unless the text starts with a version. */
+static uint32_t version_number_parse(const char *text)
+{
+    if (*text < '1' || *text > '9' || text[1] != '.' || !isdigit((unsigned char)text[2]))
+        return 0;
+    return 100 * (uint32_t)(*text - '0') + (uint32_t)(strtoul(text + 2, NULL, 10) % 100);
+}
+
+/* Reads the name in `${name}`, `$name`, `Versions.NAME`, `.ref = "name"` or `property("name")`. */
+static void reference_read(const char *at, char name[VARIABLE_BYTES])
+{
+    static const char *const wrappers[] = {".ref",   "project.",  "rootProject.", "property(",
+                                           "extra[", "Versions.", "Version.",     "Dependencies."};
+    for (size_t i = 0; i < sizeof wrappers / sizeof *wrappers; i++) {
+        at += strspn(at, " \t=:>(\"'${");
+        at += strncmp(at, wrappers[i], strlen(wrappers[i])) == 0 ? strlen(wrappers[i]) : 0;
+    }
+    at += strspn(at, " \t=:>(\"'${");
+    if (!isalpha((unsigned char)*at) || sscanf(at, "%63[a-zA-Z0-9_.-]", name) != 1)
+        name[0] = 0;
+}
+
+/* Returns where the number follows a name of Spring Boot at `at`, or NULL. */
+static const char *named_version_find(struct version_search *search, const char *at)
+{
+    char letters[64], reference[VARIABLE_BYTES] = "";
+    struct text text = TEXT_CLEARED(letters);
+    for (; *at && !isdigit((unsigned char)*at) && !text.cut; at++) {
+        if (!isalpha((unsigned char)*at))
+            continue;
+        text_add_char(&text, *at);
+        if (!isalnum((unsigned char)at[1]) && import_has_word(letters, COORDINATES))
+            reference_read(at + 1, reference);
+    }
+    if (version_number_parse(at) != 0 && import_has_word(letters, COORDINATES "|" USUAL_VARIABLES))
+        return at;
+    if (!search->referenced[0])
+        memcpy(search->referenced, reference, sizeof reference);
+    return NULL;
+}
+
+/* Returns where the number follows a definition of the variable at `at`, or NULL. */
+static const char *variable_value_find(const char *at, const char *name)
+{
+    if (strncmp(at, name, strlen(name)) != 0 || is_name_char(at[strlen(name)]))
+        return NULL;
+    at += strlen(name);
+    at += strncmp(at, " by extra", 9) == 0 ? 9 : 0;
+    at += strspn(at, " \t=:>,(]\"'");
+    return version_number_parse(at) != 0 ? at : NULL;
+}
+
+/* Returns where the text has the version, or NULL. */
+static const char *version_text_search(struct version_search *search, const char *text)
+{
+    for (const char *at = text; *at; at++) {
+        const bool is_url = at > text && at[-1] == ':';
+        const char *end = strncmp(at, "<!--", 4) == 0                            ? strstr(at, "-->")
+                          : (strncmp(at, "//", 2) == 0 && !is_url) || *at == '#' ? strchr(at, '\n')
+                                                                                 : NULL;
+        /* A name such as mybatis-spring-boot.version belongs to another library. */
+        const bool starts_name = at == text || !is_name_char(at[-1]) ||
+                                 (at - text >= 4 && strncmp(at - 4, "ext.", 4) == 0);
+        const char *number = !starts_name         ? NULL
+                             : search->wanted[0]  ? variable_value_find(at, search->wanted)
+                             : strchr("sSo", *at) ? named_version_find(search, at)
+                                                  : NULL;
+        if (number)
+            return number;
+        at = end ? end : at;
+    }
+    return NULL;
+}
+
+/* Searches the build files of this folder, and then those of each folder above it. */
+static void version_files_search(struct compose *compose, struct spring *spring, const char *folder,
+                                 struct version_search *search)
+{
+    const struct project *project = compose->import->project;
+    char *parent = xstrdup(folder), name[64];
+    for (size_t bytes = strlen(parent);;) {
+        const char *names = BUILD_FILES;
+        while (spring->version == 0 && text_list_next(&names, name, sizeof name)) {
+            char *path = path_join(parent, name);
+            char *text = import_is_file(compose->import, path) ? project_read(path) : NULL;
+            const char *number = text ? version_text_search(search, text) : NULL;
+            if (number) {
+                spring->version = version_number_parse(number);
+                spring->version_line = import_line_number(text, number);
+                spring->version_file = path;
+            } else {
+                free(path);
+            }
+            free(text);
+        }
+        if (!project || bytes <= strlen(project->prefix))
+            break;
+        parent[bytes - 1] = 0;
+        bytes = (size_t)(path_base(parent) - parent);
+        parent[bytes] = 0;
+    }
+    free(parent);
+}
+
+void boot_version_find(struct compose *compose, struct spring *spring, const char *folder)
+{
+    struct version_search search = {"", ""};
+    version_files_search(compose, spring, folder, &search);
+    if (spring->version != 0 || !search.referenced[0])
+        return;
+    memcpy(search.wanted, search.referenced, sizeof search.wanted);
+    version_files_search(compose, spring, folder, &search);
+}

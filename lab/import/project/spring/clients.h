@@ -1,0 +1,21 @@
+/* The settings of a Spring app's Redis client, JPA, message listeners and Kafka producer. */
+#ifndef LAB_IMPORT_PROJECT_SPRING_CLIENTS_H
+#define LAB_IMPORT_PROJECT_SPRING_CLIENTS_H
+
+#include "lab/import/project/spring/runtime.h"
+
+/* Adds the settings of the client with which the service reaches the backend at `place`.  It does
+ * nothing if `place` is -1 or the service is no Spring app. */
+void spring_client_take(struct compose *compose, const struct compose_service *service,
+                        struct given *given, int place);
+/* Does the same for each backend of calls=.  With open-in-view, it also reorders `places`. */
+void spring_calls_take(struct compose *compose, const struct compose_service *service,
+                       struct given *given, uint32_t *places, uint32_t count);
+/* Adds a server's producer settings, or a worker's listener settings.  Error handling matters only
+ * if the worker `has_calls`. */
+void spring_broker_take(struct compose *compose, const struct compose_service *service,
+                        struct given *given, int broker, bool has_calls);
+bool spring_uses_jedis(const struct compose_service *service);
+bool spring_keeps_sessions_in_redis(const struct compose_service *service);
+
+#endif

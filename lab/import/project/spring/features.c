@@ -1,0 +1,220 @@
+/* Searches a source file for a few class and method names. */
+#include "lab/import/project/spring/features.h"
+
+#include <ctype.h>
+
+#include "lab/base/files/alloc.h"
+#include "lab/import/common/plan.h"
+
+#define MENTIONS_PER_WORD 8U
+
+enum mark_type {
+    ANYWHERE,
+    USED,   /* Declaring the bean does not show that anything uses it. */
+    MANAGED /* Spring Boot injects this builder. */
+};
+
+/* The words are separated by spaces. */
+static const struct {
+    const char *words;
+    enum spring_feature feature;
+    enum mark_type type;
+} marks[] = {
+    {"@Cacheable", FEATURE_CACHEABLE, ANYWHERE},
+    {"CacheErrorHandler", FEATURE_CACHE_HANDLER, ANYWHERE},
+    {"RedisTemplate", FEATURE_REDIS_TEMPLATE, USED},
+    {"@RedisHash", FEATURE_REDIS_HASH, ANYWHERE},
+    {"RedissonClient", FEATURE_REDISSON, USED},
+    {"RedissonConnectionFactory(", FEATURE_REDISSON_FACTORY, ANYWHERE},
+    {"Redisson.create", FEATURE_OWN_REDISSON, ANYWHERE},
+    {REDISSON_RETRIES_SETTER, FEATURE_REDISSON_RETRIES, ANYWHERE},
+    {"KafkaTemplate", FEATURE_KAFKA_TEMPLATE, USED},
+    {"@KafkaListener", FEATURE_KAFKA_LISTENER, ANYWHERE},
+    {"RabbitTemplate AmqpTemplate", FEATURE_RABBIT_TEMPLATE, USED},
+    {"@RabbitListener", FEATURE_RABBIT_LISTENER, ANYWHERE},
+    {"RestTemplate RestClient WebClient OkHttpClient @FeignClient", FEATURE_HTTP_CLIENT, ANYWHERE},
+    {"@FeignClient", FEATURE_FEIGN, ANYWHERE},
+    {"@TimeLimiter", FEATURE_TIME_LIMITER, ANYWHERE},
+    {"Request.Options", FEATURE_FEIGN_OPTIONS, ANYWHERE},
+    {"eadTimeout esponseTimeout ocketTimeout oTimeout callTimeout Request.Options",
+     FEATURE_ANY_TIMEOUT, ANYWHERE},
+    {"ommandTimeout(", FEATURE_REDIS_TIMEOUT, ANYWHERE},
+    {"LettuceConnectionFactory(", FEATURE_OWN_LETTUCE, ANYWHERE},
+    {"JedisConnectionFactory(", FEATURE_OWN_JEDIS, ANYWHERE},
+    {".readFrom(ReadFrom. .readFrom(REPLICA", FEATURE_READ_FROM, ANYWHERE},
+    {".enablePeriodicRefresh(", FEATURE_PERIODIC_REFRESH, ANYWHERE},
+    {"daptiveRefreshTrigger", FEATURE_ADAPTIVE_REFRESH, ANYWHERE},
+    {"ReadMode.MASTER ReadMode.SLAVE .setReadMode(", FEATURE_READ_MODE, ANYWHERE},
+    {"PESSIMISTIC_WRITE", FEATURE_ROW_LOCK, ANYWHERE},
+    {"@Entity @Table @Mapper JpaRepository JdbcTemplate JdbcClient DSLContext DatabaseClient",
+     FEATURE_SQL, ANYWHERE},
+    {"@SpringBootApplication", FEATURE_APPLICATION, ANYWHERE},
+    {"SpringApplication. SpringApplication( runApplication SpringApplicationBuilder", FEATURE_MAIN,
+     ANYWHERE},
+    {"WebApplicationType.NONE", FEATURE_NO_WEB, ANYWHERE},
+    {"@EnableAsync", FEATURE_ASYNC, ANYWHERE},
+    {"MongoRepository MongoTemplate", FEATURE_MONGO, USED},
+    {"@RestController @Controller RouterFunction RouteLocator WebSocketHandler @GrpcService @Path(",
+     FEATURE_WEB, ANYWHERE},
+    {"RestTemplate(", FEATURE_TEMPLATE_BUILT, ANYWHERE},
+    {"RestTemplateBuilder", FEATURE_TEMPLATE_BUILT, MANAGED},
+    {"RestClient.create( RestClient.builder(", FEATURE_REST_CLIENT_BUILT, ANYWHERE},
+    {"RestClient.Builder", FEATURE_REST_CLIENT_BUILT, MANAGED},
+    {"WebClient.create( WebClient.builder(", FEATURE_WEB_CLIENT_BUILT, ANYWHERE},
+    {"WebClient.Builder", FEATURE_WEB_CLIENT_BUILT, MANAGED},
+    {"OkHttpClient( OkHttpClient.Builder(", FEATURE_OKHTTP_BUILT, ANYWHERE},
+    {"LazyConnectionDataSourceProxy", FEATURE_LAZY_CONNECTION, ANYWHERE},
+    {"setTransactionIdPrefix( TRANSACTIONAL_ID_CONFIG", FEATURE_KAFKA_TRANSACTED, ANYWHERE},
+    {"ChannelTransacted", FEATURE_RABBIT_TRANSACTED, ANYWHERE}};
+
+/* Returns the new row, or NULL if `at` is NULL. */
+static struct mention *mention_add(struct mentions *mentions, const struct source_file *file,
+                                   enum spring_feature feature, const char *at)
+{
+    if (!at)
+        return NULL;
+    mentions->rows = plan_more(mentions->rows, mentions->count, sizeof *mentions->rows);
+    struct mention *row = &mentions->rows[mentions->count++];
+    *row = (struct mention){.feature = feature,
+                            .source = {file->path, import_line_number(file->code, at)},
+                            .profile = xstrdup(source_profile_at(file, at)),
+                            .has_timeout = strstr(file->code, "imeout") != NULL,
+                            .has_factory = strstr(file->code, "equestFactory") ||
+                                           strstr(file->code, "lientConnector")};
+    if (feature == FEATURE_FEIGN)
+        sscanf(file->text + (at - file->code), "%*[^\")]\"%63[^\"]", row->target);
+    return row;
+}
+
+void mentions_free(struct mentions *mentions)
+{
+    for (uint32_t i = 0; i < mentions->count; i++)
+        free(mentions->rows[i].profile);
+    free(mentions->rows);
+}
+
+static void http_client_read(struct mentions *mentions, const struct source_file *file, FILE *lines)
+{
+    const char *text = file->text, *line;
+    size_t bytes;
+    const char *words = strstr(file->code, "eadTimeout(") || strstr(file->code, "esponseTimeout(")
+                            ? "eadTimeout( esponseTimeout("
+                            : "eadTimeout esponseTimeout";
+    for (char word[32]; text_list_next(&words, word, sizeof word);) {
+        const char *at = strstr(file->code, word);
+        for (unsigned count = 0; at && count < 2; count++, at = strstr(at + 1, word))
+            mention_add(mentions, file, FEATURE_HTTP_TIMEOUT, at);
+    }
+    while ((line = import_line(&text, &bytes)) != NULL)
+        if (memmem(line, bytes, "://", 3) || memmem(line, bytes, "@FeignClient", 12) ||
+            memmem(line, bytes, "host:", 5) || memmem(line, bytes, "url}", 4))
+            fprintf(lines, "%.*s\n", (int)bytes, line);
+}
+
+bool spring_is_background(const char *path)
+{
+    const char *packages = strstr(path, "src/main/");
+    return import_has(path_base(path), "listener|consumer|receiver|batch|schedul|mock|fake") ||
+           (packages &&
+            import_has(packages, "/messaging/|/listener/|/consumer/|/batch/|/scheduler/"));
+}
+
+/* A class that may be on a request's path is better evidence than a job, a mock or a bean. */
+static unsigned evidence_rank(const char *path)
+{
+    return !path                                   ? 0
+           : import_has(path_base(path), "config") ? 1
+           : spring_is_background(path)            ? 2
+                                                   : 3;
+}
+
+bool spring_is_better_evidence(const char *path, const char *other)
+{
+    return evidence_rank(path) > evidence_rank(other);
+}
+
+static const char *token_place(const struct source_file *file, const char *words)
+{
+    uint32_t token = token_find(file, 1, file->end, words);
+    return token ? token_at(file, token)->at : NULL;
+}
+
+/* Adds the file to the index, and notes what the index cannot account for. */
+static void calls_read(struct mentions *mentions, struct source_index *index, uint32_t module,
+                       const struct source_file *file, const char *http_client)
+{
+    uint32_t first = index->call_count;
+    source_index_add(index, file, module);
+    bool calls_http = false, calls_redis = false;
+    for (; first < index->call_count; first++) {
+        calls_http |= index->calls[first].kind == CALL_HTTP;
+        calls_redis |= index->calls[first].kind == CALL_REDIS;
+    }
+    if (!token_place(file, "Bean FeignClient")) {
+        const char *redis = token_place(file, "RedisConnection* RedisLock* ValueOperations "
+                                              "HashOperations ListOperations SetOperations "
+                                              "ZSetOperations Jedis* ReactiveRedis* "
+                                              "ReactiveStringRedis*");
+        mention_add(mentions, file, FEATURE_HTTP_UNTRACED, calls_http ? NULL : http_client);
+        mention_add(mentions, file, FEATURE_REDIS_UNTRACED,
+                    redis || calls_redis ? redis : strstr(file->code, "RedisTemplate"));
+    }
+    mention_add(mentions, file, FEATURE_REDIS_DATA,
+                token_place(file, "opsFor* RedisOperations RedisLock* EnableRedis* RedisClient "
+                                  "JedisPool RedisMessageListenerContainer RedisRateLimiter "
+                                  "StreamMessageListenerContainer LettuceBasedProxyManager"));
+}
+
+/* A method such as kakaoRestTemplate() ends with the name of a constructor, and @ControllerAdvice
+ * starts with that of another annotation. */
+static bool is_longer_name(const struct source_file *file, const char *at, const char *word)
+{
+    if (word[0] == '@')
+        return isalpha((unsigned char)at[strlen(word)]) && !strchr(word, '(') &&
+               !strstr(word, "Listener");
+    return isupper((unsigned char)word[0]) && word[strlen(word) - 1] == '(' && at > file->code &&
+           isalnum((unsigned char)at[-1]);
+}
+
+/* MapStruct has a @Mapper too.  Only the imports tell it from MyBatis's, and `file` has none. */
+static bool is_mapstruct(const struct source_file *file, const char *word)
+{
+    char *text = strcmp(word, "@Mapper") == 0 ? project_read(file->path) : NULL;
+    bool is_imported = text && strstr(text, "import org.mapstruct");
+    free(text);
+    return is_imported;
+}
+
+void features_read(struct mentions *mentions, struct source_index *index, uint32_t module,
+                   const char *path, FILE *http_lines)
+{
+    struct source_file file;
+    const char *http_client = NULL;
+    char word[48];
+    if (!source_open(&file, path))
+        return;
+    bool is_config = import_has(path_base(path), "config");
+    for (size_t i = 0; i < sizeof marks / sizeof *marks; i++)
+        for (const char *words = marks[i].words; text_list_next(&words, word, sizeof word);) {
+            bool is_http = marks[i].feature == FEATURE_HTTP_CLIENT ||
+                           marks[i].feature == FEATURE_REST_CLIENT_BUILT;
+            const char *at = strstr(file.code, word);
+            if (!at || (is_config && marks[i].type == USED) ||
+                (is_http && import_has(file.code, "elastic|opensearch")) ||
+                is_mapstruct(&file, word))
+                continue;
+            http_client = marks[i].feature == FEATURE_HTTP_CLIENT ? at : http_client;
+            for (unsigned n = 0; at && n < MENTIONS_PER_WORD; n++, at = strstr(at + 1, word))
+                if (!is_longer_name(&file, at, word))
+                    mention_add(mentions, &file, marks[i].feature, at)->is_managed =
+                        marks[i].type == MANAGED;
+        }
+    if (strstr(file.code, "Redisson.create"))
+        mention_add(mentions, &file, FEATURE_REDISSON_TIMEOUT, strstr(file.code, ".setTimeout("));
+    if (strstr(file.code, "SocketOptions"))
+        mention_add(mentions, &file, FEATURE_KEEPALIVE, strstr(file.code, ".keepAlive("));
+    if (http_client)
+        http_client_read(mentions, &file, http_lines);
+    calls_read(mentions, index, module, &file, http_client);
+    source_close(&file);
+}

@@ -1,0 +1,47 @@
+/* The Gradle and Maven modules of a project, and the apps that they form. */
+#ifndef LAB_IMPORT_PROJECT_SPRING_MODULES_H
+#define LAB_IMPORT_PROJECT_SPRING_MODULES_H
+
+#include "lab/import/project/spring/features.h"
+#include "lab/import/project/spring/properties.h"
+
+struct spring_module {
+    char *folder;          /* Empty, or ending with a slash. */
+    char name[64];         /* The folder's last part. */
+    uint32_t first, count; /* Its files among the project's paths. */
+    char *build;           /* Its build file and what outer ones add, without comments, or "". */
+    char *http_lines;      /* The lines in which its HTTP clients name a URL or a service. */
+    struct mentions mentions;
+    const char *config; /* Its first application.yml or the like, or NULL. */
+    bool is_app, has_main_name, starts_spring, has_sources, is_deployed;
+};
+
+struct spring_modules {
+    const struct project *project;
+    struct spring_module *rows;
+    struct source_index index;
+    uint32_t count, apps, sources;
+    bool is_cut; /* The project has more modules than were read. */
+};
+
+/* A module and those that it depends on, with their findings combined. */
+struct spring_app {
+    const struct spring_module **modules; /* The app's own is the first. */
+    uint32_t count;
+    struct mentions mentions; /* Those of the active profiles, whose strings the modules own. */
+    struct source_line features[FEATURES]; /* The best mention of each. */
+    bool has_sources;
+};
+
+void spring_modules_find(struct spring_modules *modules, const struct project *project);
+void spring_modules_free(struct spring_modules *modules);
+/* The caller frees app->modules and app->mentions.rows. */
+void spring_app_collect(struct spring_app *app, const struct spring_modules *modules,
+                        const struct spring_module *own);
+/* Selects the mentions and features, once the app's profiles are known. */
+void spring_app_activate(struct spring_app *app, const struct properties *properties);
+/* Whether one of the app's build files has one of the words "a|b". */
+bool spring_app_depends_on(const struct spring_app *app, const char *words);
+bool spring_is_config_name(const char *name);
+
+#endif

@@ -1,0 +1,11 @@
+/* The settings of a Spring app's connection pool. */
+#ifndef LAB_IMPORT_PROJECT_SPRING_POOL_H
+#define LAB_IMPORT_PROJECT_SPRING_POOL_H
+
+#include "lab/import/project/spring/runtime.h"
+
+/* Applies the pool's properties, and records those that the app's own DataSource bypasses. */
+void spring_pool_take(struct compose *compose, const struct compose_service *service,
+                      struct given *given);
+
+#endif

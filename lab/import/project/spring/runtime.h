@@ -1,0 +1,31 @@
+/* The settings that a server's framework or runtime gives it. */
+#ifndef LAB_IMPORT_COMPOSE_RUNTIME_H
+#define LAB_IMPORT_COMPOSE_RUNTIME_H
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/import/project/spring/applications.h"
+#include "lab/import/project/spring/jvm.h"
+#include "lab/import/project/compose/world.h"
+
+#define NO_TIMEOUT_NS (3600 * SECOND_NS) /* calls_timeout has no value for "none". */
+#define SPRING_SERVLET_STARTERS                                                                    \
+    "starter-web'|starter-web\"|starter-web<|starter-web:|starter.web)|starter.web\n|webmvc"
+
+struct runtime_needs {
+    const struct compose_service *database; /* The first that it calls, or NULL. */
+    bool has_cache;
+};
+
+void runtime_take(struct compose *compose, const struct compose_service *service,
+                  struct given *given, const struct runtime_needs *needs);
+/* Gives a Spring property's value to a parameter, or notes why it is unusable. */
+void runtime_setting_take(struct compose *compose, const struct compose_service *service,
+                          struct given *given, const struct property *property,
+                          const char *parameter, bool is_duration);
+/* Records that the property's value is unusable, so the fact `key` is unknown. */
+void runtime_unusable_note(struct compose *compose, const struct property *property,
+                           const char *value, const char *key, const char *target);
+
+#endif

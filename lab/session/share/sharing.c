@@ -1,0 +1,238 @@
+/*
+ * Writing a shared run: the script as it was carried out, the actions, the digests.
+ */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/base/errors.h"
+#include "lab/base/files/alloc.h"
+#include "lab/base/words/words.h"
+#include "lab/session/share/heard_write.h"
+#include "lab/session/snapshot.h"
+
+typedef void line_writer(void *user, const char *line);
+
+static void seed_write(const struct session *session, line_writer *line, void *user)
+{
+    char words[40];
+    text_printf(&TEXT(words), "seed %" PRIu64, session->options.seed);
+    line(user, words);
+}
+
+static void sets_write(const struct session *session, line_writer *line, void *user)
+{
+    char words[COMMAND_BYTES];
+    struct text text = TEXT(words);
+    struct command command;
+    for (const char *const *set = session->options.sets; set && *set; set++) {
+        if (timed_set_is(session, *set))
+            continue; /* it is among the typed commands */
+        command_of(&command, "set", *set, (const char *)NULL);
+        text_clear(&text);
+        language_join(&text, &command);
+        line(user, words);
+    }
+}
+
+/* The lines of the file, with what the command line had changed; those of an earlier sharing are
+ * made anew. */
+static void script_write(const struct session *session, line_writer *line, void *user)
+{
+    struct command command;
+    struct error error;
+    uint32_t number = 1, count;
+    char *script = xstrdup(session->script), *rest = script;
+    for (char *at; (at = language_next_line(&rest, &count)); number += count) {
+        if (strncmp(at, "heard ", strlen("heard ")) == 0)
+            continue; /* there may be a million */
+        language_split(&command, at, number, &error);
+        const char *name = command_word(&command, 0);
+        if (number == session->set_line)
+            sets_write(session, line, user);
+        bool own = word_listed(name, "act made-with expect-digest share files heard chart") ||
+                   (session->seeded && strcmp(name, "seed") == 0);
+        if (!own && (rest || *at))
+            line(user, at);
+    }
+    if (!session->set_line)
+        sets_write(session, line, user);
+    free(script);
+}
+
+static void label_add(struct text *text, const char *name)
+{
+    if (name[0])
+        text_printf(text, "%s: ", name);
+}
+
+/* What was typed and what apps said, in the order in which each variant had it. */
+static void actions_write(const struct session *session, struct speeches *speeches,
+                          line_writer *line, void *user)
+{
+    char words[COMMAND_BYTES * 2];
+    struct text text = TEXT(words);
+    for (uint32_t i = 0; i < session->typed_count; i++) {
+        const struct shared_action *action = &session->typed[i];
+        speeches_write(speeches, action->name, action->inputs);
+        text_clear(&text);
+        text_add(&text, "act ");
+        value_add_exact(&text, action->time_ns, UNIT_DURATION, NULL);
+        text_printf(&text, " %" PRIu64 " ", action->events);
+        label_add(&text, action->name);
+        language_join(&text, &action->command);
+        line(user, words);
+    }
+    speeches_write(speeches, NULL, UINT64_MAX);
+}
+
+static void digest_write(const char *name, uint64_t events, uint64_t digest, line_writer *line,
+                         void *user)
+{
+    char words[128];
+    struct text text = TEXT(words);
+    text_add(&text, "expect-digest ");
+    label_add(&text, name);
+    text_printf(&text, "%" PRIu64 " %016" PRIx64, events, digest);
+    line(user, words);
+}
+
+static bool counted(const struct session *session, const char *name, uint64_t events)
+{
+    for (uint32_t i = 0; i < session->counted_count; i++)
+        if (session->counted[i].events == events && strcmp(session->counted[i].name, name) == 0)
+            return true;
+    return false;
+}
+
+/* What a person should know before the file is given away. */
+static void contents_add(const struct session *session, const struct speeches *speeches,
+                         struct text *text)
+{
+    enum language language = session->options.language;
+    uint64_t requests, values;
+    speeches_count(speeches, &requests, &values);
+    if (requests == 0)
+        return;
+    text_printf(text,
+                speeches->hide || session->hides_values
+                    ? tr(language, "  # contains %s requests from your app, with %s values masked",
+                         "  # 앱의 요청 %s건이 들어 있습니다. 값 %s개는 같은 길이의 "
+                         "문자열로 마스킹했습니다")
+                    : tr(language,
+                         "  # contains %s requests from your app, including %s unmasked values",
+                         "  # 앱의 요청 %s건과 값 %s개가 원문 그대로 들어 있습니다"),
+                GROUPED(requests), GROUPED(values));
+}
+
+bool session_share(struct session *session, void (*line)(void *user, const char *words), void *user)
+{
+    char words[400];
+    struct text text = TEXT(words);
+    struct speeches speeches = {.line = line, .user = user, .hide = session->hiding};
+    if (!session->floor && session_build(session) == SESSION_FAILED)
+        return false;
+    snapshot_here(session);
+    speeches_open(session, &speeches);
+    text_add(&text, "made-with " OUTAGE_VERSION " end ");
+    value_add_exact(&text, session_now(session), UNIT_DURATION, NULL);
+    contents_add(session, &speeches, &text);
+    line(user, words);
+    if (session->seeded)
+        seed_write(session, line, user);
+    script_write(session, line, user);
+    actions_write(session, &speeches, line, user);
+    for (uint32_t i = 0; i < session->counted_count; i++)
+        digest_write(session->counted[i].name, session->counted[i].events,
+                     session->counted[i].digest, line, user);
+    for (uint32_t i = 0; i < session->variant_count; i++) {
+        const struct world *world = session->variants[i].world;
+        const char *name = variant_label(session, (int32_t)i);
+        if (!counted(session, name, world->events))
+            digest_write(name, world->events, trace_digest(world), line, user);
+    }
+    return true;
+}
+
+static void line_put(void *user, const char *line)
+{
+    fputs(line, user);
+    putc('\n', user);
+}
+
+/* --- without an app's data -------------------------------------------------------------------- */
+
+struct script {
+    char *at;
+    size_t used, limit;
+};
+
+static void line_keep(void *user, const char *line)
+{
+    struct script *script = user;
+    size_t bytes = strlen(line);
+    if (script->used + bytes + 1 > script->limit) {
+        script->limit = (script->used + bytes + 1) * 2;
+        script->at = xrealloc(script->at, script->limit);
+    }
+    memcpy(script->at + script->used, line, bytes);
+    script->used += bytes;
+    script->at[script->used++] = '\n';
+}
+
+/* With other data some answers are others, and so are the digests: the run is gone through with
+ * them.  NULL with the error. */
+static struct session *without_values(struct session *session, struct error *error)
+{
+    struct script script = {0};
+    struct session_options options = {.language = session->options.language,
+                                      .file = session->options.file,
+                                      .limits = session->options.limits,
+                                      .arena_bytes = session->options.arena_bytes,
+                                      .tape_bytes = session->options.tape_bytes};
+    session->hiding = values_open();
+    bool written = session->hiding && session_share(session, line_keep, &script);
+    values_close(session->hiding);
+    session->hiding = NULL;
+    struct session *other = written ? session_open(script.at, script.used, &options, error) : NULL;
+    free(script.at);
+    if (!written)
+        error_set(error, ERROR_WORLD_MEMORY, 0, NULL);
+    if (!other)
+        return NULL;
+    other->hides_values = true;
+    other->wanted_count = 0;
+    session_finish(other, session_now(session));
+    return other;
+}
+
+bool session_share_lines(struct session *session, bool no_values, line_writer *line, void *user,
+                         struct error *error)
+{
+    struct session *other = no_values ? without_values(session, error) : session;
+    bool shared = other && session_share(other, line, user);
+    if (other && !shared)
+        *error = *session_error(other);
+    if (no_values)
+        session_close(other);
+    return shared;
+}
+
+bool session_share_output(struct session *session, struct output_file *output, bool no_values,
+                          struct error *error)
+{
+    if (session_share_lines(session, no_values, line_put, output->stream, error))
+        return output_file_keep(output, error);
+    output_file_drop(output);
+    return false;
+}
+
+bool session_share_file(struct session *session, const char *path, bool no_values,
+                        struct error *error)
+{
+    struct output_file *output = output_file_open(path, session->options.file, error);
+    if (output && session_share_output(session, output, no_values, error))
+        return true;
+    error->word = 1;
+    return false;
+}

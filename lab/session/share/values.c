@@ -1,0 +1,216 @@
+/* The data in what an app said.  See values.h. */
+#include "lab/session/share/values.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/base/files/alloc.h"
+#include "sim/net/redis_string.h"
+#include "sim/redis/query/query.h"
+#include "sim/engine/hash.h"
+
+/* --- which words ------------------------------------------------------------------------------ */
+
+static const struct {
+    const char *command, *words;
+} rows[] = {
+#define VALUES(command, words) {command, words},
+#include "lab/session/share/values.def"
+#undef VALUES
+};
+
+/* Goes through the data of a request. */
+struct walk {
+    const char *at, *end;
+    const char *words, *next; /* of its row */
+};
+
+static const char *words_of(struct string command)
+{
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
+        if (string_is(command, rows[i].command))
+            return rows[i].words;
+    return command_find(command) ? "" : "(v";
+}
+
+static struct walk walk_begin(const struct guest_input *input)
+{
+    const struct walk none = {.words = "", .next = ""};
+    struct string command;
+    if (input->kind != GUEST_SAYS)
+        return none;
+    struct walk walk = {.at = input->words, .end = input->words + input->bytes};
+    if (!string_next(&walk.at, walk.end, &command))
+        return none;
+    walk.words = walk.next = words_of(command);
+    return walk;
+}
+
+static bool is_option(struct string word)
+{
+    static const char *const options[] = {"NX", "XX", "GT", "LT", "CH", "INCR"};
+    for (size_t i = 0; i < sizeof options / sizeof *options; i++)
+        if (string_is(word, options[i]))
+            return true;
+    return false;
+}
+
+/* The letter of the row that the next word is. */
+static char letter_of(struct walk *walk, struct string word)
+{
+    if (*walk->next == 'o' && is_option(word))
+        return 'k';
+    walk->next += *walk->next == 'o';
+    if (*walk->next == '(')
+        walk->next++;
+    else if (*walk->next == '\0' && strchr(walk->words, '('))
+        walk->next = strchr(walk->words, '(') + 1;
+    if (*walk->next == '\0')
+        return 'k';
+    return *walk->next++;
+}
+
+static bool walk_next(struct walk *walk, struct string *data)
+{
+    struct string word;
+    while (string_next(&walk->at, walk->end, &word)) {
+        char letter = letter_of(walk, word);
+        uint32_t skip = letter == 'x';
+        if (letter == 'k' || word.bytes <= skip)
+            continue;
+        *data = (struct string){word.at + skip, word.bytes - skip};
+        return true;
+    }
+    return false;
+}
+
+uint32_t values_count(const struct guest_input *input)
+{
+    struct walk walk = walk_begin(input);
+    struct string data;
+    uint32_t count = 0;
+    while (walk_next(&walk, &data))
+        count++;
+    return count;
+}
+
+/* --- letters ---------------------------------------------------------------------------------- */
+
+#define LENGTHS 32u
+
+/* What was seen, by two sums of its bytes: nobody can read it back from the letters. */
+struct seen {
+    uint64_t sums[2];
+    uint64_t number; /* from 1, among those of its length; 0: a free place */
+};
+
+struct values {
+    struct seen *seen;
+    uint64_t count, places; /* a power of two */
+    uint64_t numbers[LENGTHS];
+};
+
+struct values *values_open(void)
+{
+    struct values *values = calloc(1, sizeof *values);
+    if (values)
+        values->seen = calloc(values->places = 1024, sizeof *values->seen);
+    if (values && values->seen)
+        return values;
+    free(values);
+    return NULL;
+}
+
+void values_close(struct values *values)
+{
+    if (values)
+        free(values->seen);
+    free(values);
+}
+
+static struct seen *seen_find(const struct values *values, const uint64_t sums[2])
+{
+    uint64_t place = sums[0] & (values->places - 1);
+    while (values->seen[place].number != 0 &&
+           memcmp(values->seen[place].sums, sums, sizeof values->seen->sums) != 0)
+        place = (place + 1) & (values->places - 1);
+    return &values->seen[place];
+}
+
+static void seen_grow(struct values *values)
+{
+    struct values old = *values;
+    values->places *= 2;
+    values->seen = xcalloc(values->places, sizeof *values->seen);
+    for (uint64_t i = 0; i < old.places; i++)
+        if (old.seen[i].number != 0)
+            *seen_find(values, old.seen[i].sums) = old.seen[i];
+    free(old.seen);
+}
+
+static uint64_t number_of(struct values *values, struct string data)
+{
+    uint64_t sums[2] = {hash_add_bytes(HASH_START, data.at, data.bytes), data.bytes};
+    for (uint32_t i = 0; i < data.bytes; i++) {
+        sums[1] = (sums[1] + (unsigned char)data.at[i] + 1) * 6364136223846793005u;
+        sums[1] ^= sums[1] >> 29;
+    }
+    if (values->count * 2 >= values->places)
+        seen_grow(values);
+    struct seen *seen = seen_find(values, sums);
+    if (seen->number == 0) {
+        uint32_t length = data.bytes < LENGTHS ? data.bytes : 0;
+        *seen = (struct seen){{sums[0], sums[1]}, ++values->numbers[length]};
+        values->count++;
+    }
+    return seen->number;
+}
+
+/* -12.50 and the like: its digits may change. */
+static bool is_number(struct string data)
+{
+    uint32_t digits = 0, points = 0;
+    for (uint32_t i = 0; i < data.bytes; i++) {
+        char c = data.at[i];
+        digits += c >= '0' && c <= '9';
+        points += c == '.';
+        if ((c < '0' || c > '9') && c != '.' && !(c == '-' && i == 0))
+            return false;
+    }
+    return digits > 0 && points < 2;
+}
+
+/* The number in the letters a-z, or in digits, at the end of the word. */
+static void hide(struct values *values, struct string data)
+{
+    uint64_t rest = number_of(values, data) - 1;
+    char *to; /* data.at: the copy may be written to */
+    memcpy(&to, &data.at, sizeof to);
+    bool number = is_number(data);
+    bool longer = data.bytes > 1;
+    for (uint32_t i = data.bytes; i-- > 0;) {
+        if (!number) {
+            to[i] = (char)('a' + rest % 26);
+            rest /= 26;
+        } else if (to[i] >= '0' && to[i] <= '9') {
+            bool first = i == 0 || to[i - 1] == '-';
+            to[i] = (char)(first && longer ? '1' + rest % 9 : '0' + rest % 10);
+            rest /= first ? 9 : 10;
+        }
+    }
+}
+
+char *values_hide(struct values *values, struct guest_input *input)
+{
+    if (values_count(input) == 0)
+        return NULL;
+    char *copy = malloc(input->bytes);
+    struct string data;
+    if (!copy)
+        abort(); /* else it would be shared */
+    memcpy(copy, input->words, input->bytes);
+    input->words = copy;
+    for (struct walk walk = walk_begin(input); walk_next(&walk, &data);)
+        hide(values, data);
+    return copy;
+}
