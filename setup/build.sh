@@ -52,6 +52,24 @@ try_build() {
     return $status
 }
 
+# print_source_errors PRESET: compiles each file that the log's diagnostics name on its own, and prints the first one's errors.
+# It fails if they all compile, because the batches are then to blame.
+print_source_errors() (
+    cd "$here/build/$1" 2>/dev/null || exit
+    for file in $(grep -oE '(lab|sim)/[A-Za-z0-9_/]+\.c:' "../$1.log" | tr -d : | awk '!seen[$0]++' | head -n 8); do
+        # A file is either compiled alone or included by a batch, whose command has the right options.
+        unit=$(grep -lF "$file\"" batches/*.c 2>/dev/null | head -n 1)
+        command=$(grep -F -- "/${unit:-$file}" compile_commands.json |
+            sed -n 's/^ *"command": "\(.*\) -o .*/\1/p' | sed 's/\\\(.\)/\1/g' | head -n 1)
+        [ -n "$command" ] || continue
+        if ! errors=$(eval "$command"' -o /dev/null -c "$here/$file"' 2>&1); then
+            echo "$errors" >&2
+            exit 0
+        fi
+    done
+    exit 1
+)
+
 # build PRESET [TARGET...]: like try_build, but a failure shows the log and ends the script.
 build() {
     try_build "$@" && return
