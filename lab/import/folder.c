@@ -6,7 +6,7 @@
 #include "lab/base/files/file_system.h"
 #include "lab/base/words/words.h"
 #include "lab/cli/batch.h"
-#include "lab/import/common/convert.h"
+#include "lab/import/convert.h"
 #include "lab/import/common/project.h"
 #include "lab/session/language/script.h"
 #include "lab/session/language/text_file.h"

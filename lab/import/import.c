@@ -10,7 +10,7 @@
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
 #include "lab/base/files/file_system.h"
-#include "lab/import/common/convert.h"
+#include "lab/import/convert.h"
 #include "lab/import/formats/redis/command_line.h"
 #include "lab/import/common/project.h"
 #include "lab/session/language/text_file.h"

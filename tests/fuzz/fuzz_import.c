@@ -5,7 +5,7 @@
  * With FUZZER libFuzzer drives it.  Otherwise, main generates a fixed number of inputs.
  */
 #include "lab/base/files/alloc.h"
-#include "lab/import/common/convert.h"
+#include "lab/import/convert.h"
 #include "lab/import/common/project.h"
 
 #define TEXT_BYTES 4096

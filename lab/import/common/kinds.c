@@ -1,5 +1,5 @@
 /*
- * Which kind a file is, and what all kinds do in the same way.
+ * What all kinds of files do in the same way.
  */
 #include <string.h>
 #include <strings.h>
@@ -16,26 +16,6 @@
 #include "lab/session/language/text_file.h"
 
 #define LINE_MOST (1 << 20)
-
-static const struct import_kind kinds[] = {
-#define KIND(name, function) {name, function##_is, function##_import},
-#include "lab/import/common/kinds.def"
-};
-enum { KINDS = sizeof kinds / sizeof kinds[0] };
-
-const struct import_kind *import_kind_of(const struct import *import, const char *as)
-{
-    for (size_t i = 0; i < KINDS; i++)
-        if (as ? strcmp(kinds[i].name, as) == 0 : kinds[i].is(import))
-            return &kinds[i];
-    return NULL;
-}
-
-void import_kinds_add(struct text *text)
-{
-    for (size_t i = 0; kinds[i].name[0]; i++)
-        text_printf(text, "%s%s", i > 0 ? "|" : "", kinds[i].name);
-}
 
 void import_wrong(struct import *import, uint32_t line, uint32_t column, const struct error *error)
 {

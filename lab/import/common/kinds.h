@@ -1,5 +1,5 @@
 /*
- * The kinds of files that `outage import` takes.  Each is one file of this folder with two
+ * The kinds of files that `outage import` takes.  Each is one file in formats/ or project/ with two
  * functions: does a text look like it, and the world that it makes.
  *
  * To add a kind: a row in kinds.def and its file.
@@ -51,10 +51,6 @@ struct import_kind {
  * image. */
 bool kubernetes_has_objects(const char *text);
 bool compose_is_overlay(const char *text);
-
-/* The kind of a text; `as` is the word of --as or NULL.  NULL: there is no kind of that name. */
-const struct import_kind *import_kind_of(const struct import *import, const char *as);
-void import_kinds_add(struct text *text); /* "redis|sentinel|..." */
 
 /* --- for the kinds ---------------------------------------------------------------------------- */
 

@@ -1,5 +1,5 @@
 /* Runs the importer of a text's format, and adds the assumptions and remarks to its world. */
-#include "lab/import/common/convert.h"
+#include "lab/import/convert.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -8,6 +8,27 @@
 #include "lab/base/files/alloc.h"
 #include "lab/base/words/printable.h"
 #include "lab/cli/batch.h"
+
+static const struct import_kind kinds[] = {
+#define KIND(name, function) {name, function##_is, function##_import},
+#include "lab/import/common/kinds.def"
+};
+enum { KINDS = sizeof kinds / sizeof kinds[0] };
+
+/* `as` is the word of --as, or NULL.  Returns NULL if there is no kind of that name. */
+static const struct import_kind *import_kind_of(const struct import *import, const char *as)
+{
+    for (size_t i = 0; i < KINDS; i++)
+        if (as ? strcmp(kinds[i].name, as) == 0 : kinds[i].is(import))
+            return &kinds[i];
+    return NULL;
+}
+
+static void import_kinds_add(struct text *text)
+{
+    for (size_t i = 0; kinds[i].name[0]; i++)
+        text_printf(text, "%s%s", i > 0 ? "|" : "", kinds[i].name);
+}
 
 /* The lab's machines have a larger receive window than Linux gives them. */
 static void windows_write(const char *world, FILE *to)

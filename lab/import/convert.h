@@ -1,6 +1,6 @@
 /* Converts the text of a configuration file into a world. */
-#ifndef LAB_IMPORT_COMMON_CONVERT_H
-#define LAB_IMPORT_COMMON_CONVERT_H
+#ifndef LAB_IMPORT_CONVERT_H
+#define LAB_IMPORT_CONVERT_H
 
 #include "lab/import/common/kinds.h"
 
