@@ -40,8 +40,9 @@ static int list_experiments(enum language language)
 
 /* --- The table -------------------------------------------------------------------------------- */
 
-static void write_faults(struct json *json, const char *name, const struct experiment *experiment,
-                         const struct experiment_plan *plan, uint32_t faults)
+static void write_faults_json(struct json *json, const char *name,
+                              const struct experiment *experiment,
+                              const struct experiment_plan *plan, uint32_t faults)
 {
     json_open(json, name, '[');
     for (int i = 0; i < plan->fault_count; i++) {
@@ -64,8 +65,8 @@ static void write_value_name(struct json *json, const char *name,
     json_string(json, name, value);
 }
 
-static void write_row(struct json *json, const struct explore *explore,
-                      const struct explore_row *row)
+static void write_row_json(struct json *json, const struct explore *explore,
+                           const struct explore_row *row)
 {
     const struct experiment *experiment = explore->experiment;
     char *script = experiment_make_script(experiment, &row->plan, &row->result);
@@ -84,7 +85,7 @@ static void write_row(struct json *json, const struct explore *explore,
         written |= set_of_one(probe);
     }
     json_close(json, '}');
-    write_faults(json, "skipped", experiment, &row->plan, row->result.skipped);
+    write_faults_json(json, "skipped", experiment, &row->plan, row->result.skipped);
     json_string(json, "script", script);
     json_close(json, '}');
     free(script);
@@ -104,19 +105,19 @@ static void write_table_json(const struct explore *explore, const int *values, i
         if (plan_has_control(experiment, plan, i))
             write_value_name(&json, experiment->controls[i].name, experiment, plan, i);
     json_close(&json, '}');
-    write_faults(&json, "faults", experiment, plan, UINT32_MAX);
+    write_faults_json(&json, "faults", experiment, plan, UINT32_MAX);
     json_open(&json, "rows", '[');
     for (int i = 0; i < count; i++)
         if (explore_get_row(explore, values[i]))
-            write_row(&json, explore, explore_get_row(explore, values[i]));
+            write_row_json(&json, explore, explore_get_row(explore, values[i]));
     json_close(&json, ']');
     json_close(&json, '}');
     putchar('\n');
 }
 
 /* Returns false with the first failed row's error in `why`, and then prints nothing. */
-static bool print_rows(struct explore *explore, bool as_json, enum language language,
-                       struct text *why)
+static bool compute_and_print_rows(struct explore *explore, bool as_json, enum language language,
+                                   struct text *why)
 {
     char table[TABLE_BYTES] = "";
     int values[EXPERIMENT_VALUES], count = explore_list_values(explore, values);
@@ -138,7 +139,7 @@ static bool print_rows(struct explore *explore, bool as_json, enum language lang
     return true;
 }
 
-static int print_table(const struct explore_arguments *command, enum language language)
+static int print_comparison_table(const struct explore_arguments *command, enum language language)
 {
     struct explore *explore = xcalloc(1, sizeof *explore);
     char why[2 * LINE_BYTES] = "";
@@ -152,7 +153,7 @@ static int print_table(const struct explore_arguments *command, enum language la
                                                               : ORDERS_AS_TEXT,
                                        language, &TEXT(why));
     else if (explore->experiment)
-        printed = print_rows(explore, command->prints_json, language, &TEXT(why));
+        printed = compute_and_print_rows(explore, command->prints_json, language, &TEXT(why));
     if (!printed)
         fprintf(stderr, "outage: %s\n", PRINTABLE(why));
     explore_rows_clear(&explore->rows);
@@ -164,7 +165,7 @@ static int print_table(const struct explore_arguments *command, enum language la
 
 /* --- The command ------------------------------------------------------------------------------ */
 
-static bool take_explore_option(void *user, const struct manual_row *option, const char *value)
+static bool apply_explore_option(void *user, const struct manual_row *option, const char *value)
 {
     struct explore_arguments *command = user;
     command->prints_orders |= option->letter == 'o';
@@ -179,7 +180,7 @@ static bool take_explore_option(void *user, const struct manual_row *option, con
 }
 
 /* getopt has no optional value in a separate word, so a bare --compare gets an empty one. */
-static void mark_bare_compare(int argc, char **argv)
+static void add_empty_value_to_compare_option(int argc, char **argv)
 {
     static char bare[] = "--compare=";
     for (int i = 1; i < argc; i++)
@@ -192,9 +193,9 @@ int explore_command(int argc, char **argv, enum language language, bool language
 {
     struct explore_arguments command = {
         .screen = {.language = language, .language_told = language_told}};
-    mark_bare_compare(argc, argv);
+    add_empty_value_to_compare_option(argc, argv);
     int first = batch_options("explore", argc, argv,
-                              &(struct option_taker){language, take_explore_option, &command});
+                              &(struct option_taker){language, apply_explore_option, &command});
     if (!first)
         return STATUS_WRONG;
     if (first == argc)
@@ -205,7 +206,7 @@ int explore_command(int argc, char **argv, enum language language, bool language
     command.request.words = (const char *const *)argv + first + 1;
     command.request.word_count = argc - first - 1;
     if (command.prints_table)
-        return print_table(&command, language);
+        return print_comparison_table(&command, language);
     if (!command.screen.plain && !(isatty(STDOUT_FILENO) && isatty(STDIN_FILENO)))
         return batch_misuse(isatty(STDOUT_FILENO) ? ERROR_NO_KEYS : ERROR_NO_SCREEN, NULL, NULL,
                             "explore", language);

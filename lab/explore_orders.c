@@ -15,7 +15,7 @@
 
 /* --- JSON ------------------------------------------------------------------------------------- */
 
-static void write_order_name(struct json *json, const char *name, const char *order)
+static void write_order_string(struct json *json, const char *name, const char *order)
 {
     char shown[ORDER_BYTES] = "";
     stepper_append_order(&TEXT(shown), order);
@@ -58,7 +58,7 @@ static void write_move(struct json *json, const struct experiment *experiment,
     const struct order_step *step = &run->steps[index];
     char command[LISTING_TEXT_BYTES] = "", line[LISTING_TEXT_BYTES] = "";
     json_open(json, NULL, '{');
-    write_order_name(json, "move", (const char[]){run->order[index], 0});
+    write_order_string(json, "move", (const char[]){run->order[index], 0});
     write_move_effects(json, again, run->order[index]);
     if (step->side != RACE_NO_SIDE) {
         listing_append_line(&TEXT(line), experiment, run, step->side, step->line,
@@ -101,7 +101,7 @@ static void write_played_order(struct json *json, const char *name, const struct
     int count = listing_take_shared_items(items, explore->experiment, &explore->position.plan, run,
                                           LANGUAGE_EN);
     json_open(json, name, '{');
-    write_order_name(json, "order", run->order);
+    write_order_string(json, "order", run->order);
     json_string(json, "outcome", outcomes[run->outcome]);
     json_open(json, "moves", '[');
     struct race_run *again = xcalloc(1, sizeof *again);
@@ -148,8 +148,8 @@ static void write_orders_row(struct json *json, struct explore *explore, int val
     json_u64(json, "broken", counts.broken);
     json_u64(json, "deadlocks", counts.deadlocks);
     json_bool(json, "complete", counts.is_complete);
-    write_order_name(json, "shortest_broken", counts.shortest_broken);
-    write_order_name(json, "shortest_deadlock", counts.shortest_deadlock);
+    write_order_string(json, "shortest_broken", counts.shortest_broken);
+    write_order_string(json, "shortest_deadlock", counts.shortest_deadlock);
     if (with_moves) {
         explore->position = stepper_get_row_position(explore, value);
         stepper_follow_position(explore, false);
@@ -206,8 +206,8 @@ static void write_orders_json(struct explore *explore, bool with_moves)
 
 /* --- Text ------------------------------------------------------------------------------------- */
 
-static void append_titled_order(struct text *to, struct explore *explore, const char *title,
-                                const char *order, enum language language)
+static void append_order_with_title(struct text *to, struct explore *explore, const char *title,
+                                    const char *order, enum language language)
 {
     if (!order[0])
         return;
@@ -228,14 +228,14 @@ static void print_orders_text(struct explore *explore, enum language language)
         stepper_find_row(explore, stepper_get_selected_row(explore))->counts;
     stepper_append_table(&text, explore, language);
     if (explore->position.order[0]) {
-        append_titled_order(&text, explore, tr(language, "Order: ", "실행 순서: "),
-                            explore->position.order, language);
+        append_order_with_title(&text, explore, tr(language, "Order: ", "실행 순서: "),
+                                explore->position.order, language);
     } else {
-        append_titled_order(&text, explore,
-                            tr(language, "Shortest order that breaks the invariant: ",
-                               "불변 조건을 깨는 가장 짧은 순서: "),
-                            counts.shortest_broken, language);
-        append_titled_order(
+        append_order_with_title(&text, explore,
+                                tr(language, "Shortest order that breaks the invariant: ",
+                                   "불변 조건을 깨는 가장 짧은 순서: "),
+                                counts.shortest_broken, language);
+        append_order_with_title(
             &text, explore,
             tr(language, "Shortest order that deadlocks: ", "데드락이 생기는 가장 짧은 순서: "),
             counts.shortest_deadlock, language);

@@ -31,7 +31,7 @@ enum explore_part {
 
 /* --- Layout ----------------------------------------------------------------------------------- */
 
-static int count_most_values(const struct explore *explore)
+static int count_max_setting_values(const struct explore *explore)
 {
     int most = 1;
     for (int i = 0; i < explore->experiment->control_count; i++) {
@@ -43,7 +43,7 @@ static int count_most_values(const struct explore *explore)
     return most;
 }
 
-static int sum_rows(const int rows[EXPLORE_PARTS])
+static int sum_part_heights(const int rows[EXPLORE_PARTS])
 {
     int total = 0;
     for (int i = 0; i < EXPLORE_PARTS; i++)
@@ -62,22 +62,22 @@ static bool needs_timeline(const struct explore *explore)
 }
 
 /* A picture with its own time axis takes the rows of the timeline. */
-static int count_axis_rows(const struct explore *explore)
+static int count_time_axis_rows(const struct explore *explore)
 {
     return explore_get_picture(explore)->has_time_axis ? 2 : 0;
 }
 
-static void want_part_rows(int rows[EXPLORE_PARTS], const struct explore *explore,
-                           const struct canvas *canvas, int caption_rows)
+static void set_preferred_part_heights(int rows[EXPLORE_PARTS], const struct explore *explore,
+                                       const struct canvas *canvas, int caption_rows)
 {
     bool has_timeline = needs_timeline(explore);
     int usual_caption = canvas->phone ? PHONE_CAPTION_ROWS : 2;
-    int values = count_most_values(explore);
+    int values = count_max_setting_values(explore);
     rows[EXPLORE_CAPTION] = ui_max(usual_caption, caption_rows);
     /* A longer caption takes its gap, so that the picture stays where it is. */
     rows[EXPLORE_CAPTION_GAP] = caption_rows <= usual_caption;
     rows[EXPLORE_PICTURE] =
-        (canvas->phone ? PHONE_PICTURE_ROWS : PICTURE_MAX_ROWS) + count_axis_rows(explore);
+        (canvas->phone ? PHONE_PICTURE_ROWS : PICTURE_MAX_ROWS) + count_time_axis_rows(explore);
     rows[EXPLORE_PICTURE_GAP] = canvas->large;
     rows[EXPLORE_TIMELINE] = 2 * has_timeline;
     rows[EXPLORE_TIMELINE_GAP] = rows[EXPLORE_TABLE_GAP] = 1;
@@ -95,11 +95,11 @@ static void want_part_rows(int rows[EXPLORE_PARTS], const struct explore *explor
 }
 
 /* Takes rows from the parts in this order until all fit. What is left over goes to the table. */
-static void fit_part_rows(int rows[EXPLORE_PARTS], const struct explore *explore,
-                          const struct canvas *canvas, int available)
+static void fit_part_heights(int rows[EXPLORE_PARTS], const struct explore *explore,
+                             const struct canvas *canvas, int available)
 {
-    int values = count_most_values(explore), usual = ui_min(values, USUAL_VALUES);
-    int axis = count_axis_rows(explore), picture = rows[EXPLORE_PICTURE];
+    int values = count_max_setting_values(explore), usual = ui_min(values, USUAL_VALUES);
+    int axis = count_time_axis_rows(explore), picture = rows[EXPLORE_PICTURE];
     const struct {
         enum explore_part part;
         int min;
@@ -120,11 +120,11 @@ static void fit_part_rows(int rows[EXPLORE_PARTS], const struct explore *explore
         {EXPLORE_TABLE, 3},
         {EXPLORE_CAPTION, 2}};
     for (size_t i = 0; i < sizeof cuts / sizeof *cuts; i++) {
-        int excess = sum_rows(rows) - available, *part = &rows[cuts[i].part];
+        int excess = sum_part_heights(rows) - available, *part = &rows[cuts[i].part];
         if (excess > 0 && *part > cuts[i].min)
             *part = ui_max(cuts[i].min, *part - excess);
     }
-    rows[EXPLORE_TABLE] += ui_max(0, available - sum_rows(rows));
+    rows[EXPLORE_TABLE] += ui_max(0, available - sum_part_heights(rows));
 }
 
 /* --- Drawing ---------------------------------------------------------------------------------- */
@@ -175,7 +175,7 @@ static void draw_button_row(const struct model *model, struct canvas *canvas, st
     }
 }
 
-static void draw_status(struct stage *stage, struct canvas *canvas, struct rect area)
+static void draw_explore_status_bar(struct stage *stage, struct canvas *canvas, struct rect area)
 {
     struct status_bar bar = status_bar_of(stage);
     bar.one_row = bar.essentials_only = true;
@@ -208,8 +208,8 @@ void explore_draw(const struct model *model, struct canvas *canvas, struct rect 
         return;
     }
     explore_format_caption(&TEXT(caption), model, canvas, body.columns);
-    want_part_rows(rows, explore, canvas, ui_paragraph_rows(body.columns, caption));
-    fit_part_rows(rows, explore, canvas, body.rows);
+    set_preferred_part_heights(rows, explore, canvas, ui_paragraph_rows(body.columns, caption));
+    fit_part_heights(rows, explore, canvas, body.rows);
     for (int i = 0, row = body.row; i < EXPLORE_PARTS; row += rows[i++])
         areas[i] = (struct rect){row, body.column, rows[i], body.columns};
     struct explore_columns columns = explore_lay_out_columns(model, canvas, body);
@@ -218,7 +218,7 @@ void explore_draw(const struct model *model, struct canvas *canvas, struct rect 
     if (explore_take_stage(&stage, model)) {
         draw_live_picture(&stage, canvas, areas[EXPLORE_PICTURE]);
         if (rows[EXPLORE_STATUS])
-            draw_status(&stage, canvas, areas[EXPLORE_STATUS]);
+            draw_explore_status_bar(&stage, canvas, areas[EXPLORE_STATUS]);
     }
     if (rows[EXPLORE_TIMELINE])
         explore_draw_timeline(model, canvas, areas[EXPLORE_TIMELINE], &columns);

@@ -1,4 +1,4 @@
-/* Draws the settings as tabs, and the values of the selected setting as rows. */
+/* Draws the values of the selected setting as rows. */
 #include "lab/app/explore/layout.h"
 #include "lab/app/view/page.h"
 #include "lab/tui/ui/chart.h"
@@ -82,7 +82,7 @@ static int measure_figure_column(const struct table_view *view, int measure)
 }
 
 /* A narrow table leaves out its last columns before it shortens a label. */
-static void place_figures(struct table_view *view, const struct canvas *canvas)
+static void lay_out_figure_columns(struct table_view *view, const struct canvas *canvas)
 {
     int widths[EXPERIMENT_MEASURES], labels = 0, gap = get_column_gap(canvas), total = 0;
     for (int i = 0; i < view->line_count; i++)
@@ -101,7 +101,7 @@ static void place_figures(struct table_view *view, const struct canvas *canvas)
 
 /* --- Rows ------------------------------------------------------------------------------------- */
 
-static int64_t get_bar_amount(const struct table_view *view, const struct explore_row *row)
+static int64_t get_row_bar_value(const struct table_view *view, const struct explore_row *row)
 {
     if (!view->measure_count || !explore_row_has_figures(row))
         return 0;
@@ -109,8 +109,8 @@ static int64_t get_bar_amount(const struct table_view *view, const struct explor
     return set_has(row->result.known, probe) ? row->result.figures[probe].number : 0;
 }
 
-static void take_table_view(struct table_view *view, const struct model *model,
-                            const struct canvas *canvas, const struct explore_columns *columns)
+static void build_table_view(struct table_view *view, const struct model *model,
+                             const struct canvas *canvas, const struct explore_columns *columns)
 {
     const struct explore *explore = explore_of(model);
     const struct explore_position *position = &explore->position;
@@ -134,18 +134,18 @@ static void take_table_view(struct table_view *view, const struct model *model,
                                    position->tab, values[i], model->language);
         view->selected = is_selected ? i : view->selected;
         view->result_count += explore_row_has_figures(line->row);
-        int64_t top = view->has_strips ? 0 : get_bar_amount(view, line->row);
+        int64_t top = view->has_strips ? 0 : get_row_bar_value(view, line->row);
         for (int k = 0;
              view->has_strips && explore_row_has_figures(line->row) && k < line->row->sample_count;
              k++)
             top = line->row->samples[k] > top ? line->row->samples[k] : top;
         view->max = top > view->max ? top : view->max;
     }
-    place_figures(view, canvas);
+    lay_out_figure_columns(view, canvas);
 }
 
-static void draw_strip(const struct table_view *view, struct canvas *canvas, int screen_row,
-                       const struct explore_row *row)
+static void draw_row_sparkline(const struct table_view *view, struct canvas *canvas, int screen_row,
+                               const struct explore_row *row)
 {
     static const char *const levels[] = {"▁", "▂", "▃", "▄", "▅", "▆", "▇"};
     const struct experiment *experiment = view->explore->experiment;
@@ -181,13 +181,13 @@ static bool is_figure_red(const struct table_view *view, const struct explore_ro
     return condition != EXPERIMENT_NONE && set_has(row->result.conditions, condition);
 }
 
-static void draw_bar(const struct table_view *view, struct canvas *canvas, int screen_row,
-                     const struct explore_row *row)
+static void draw_row_bar(const struct table_view *view, struct canvas *canvas, int screen_row,
+                         const struct explore_row *row)
 {
     const struct experiment *experiment = view->explore->experiment;
     const struct experiment_measure *measure = &experiment->measures[view->measures[0]];
     bool is_harm = metric_name_of(experiment->probes[measure->probe].metric).sense == SENSE_HARM;
-    int64_t amount = get_bar_amount(view, row);
+    int64_t amount = get_row_bar_value(view, row);
     ui_meter(canvas, screen_row, view->columns->scale, view->columns->end - view->columns->scale,
              &(struct ui_meter){.used = amount > 0 ? amount : 0,
                                 .total = view->max > 0 ? view->max : 1,
@@ -215,8 +215,8 @@ static void draw_row_state(const struct table_view *view, struct canvas *canvas,
                  progress[0] && ui_width(progress) <= end - label_end - 1 ? progress : "...");
 }
 
-static void draw_line(const struct table_view *view, struct canvas *canvas, int screen_row,
-                      int index)
+static void draw_value_row(const struct table_view *view, struct canvas *canvas, int screen_row,
+                           int index)
 {
     const struct experiment *experiment = view->explore->experiment;
     const struct explore_columns *columns = view->columns;
@@ -239,10 +239,10 @@ static void draw_line(const struct table_view *view, struct canvas *canvas, int 
     else if (skipped[0])
         ui_text(canvas, screen_row, column, 0, STYLE_WARN, "*");
     else if (view->has_strips)
-        draw_strip(view, canvas, screen_row, line->row);
+        draw_row_sparkline(view, canvas, screen_row, line->row);
     /* A single bar would always be full. */
     else if (has_scale && view->label_end >= columns->end - 1 && view->result_count > 1)
-        draw_bar(view, canvas, screen_row, line->row);
+        draw_row_bar(view, canvas, screen_row, line->row);
     for (int i = 0; i < view->measure_count; i++) {
         char figure[EXPLORE_LABEL_BYTES] = "";
         explore_append_figure(&TEXT(figure), experiment, line->row,
@@ -255,8 +255,8 @@ static void draw_line(const struct table_view *view, struct canvas *canvas, int 
     }
 }
 
-static void draw_headings(const struct table_view *view, struct canvas *canvas, struct rect area,
-                          int above, int below)
+static void draw_column_headings(const struct table_view *view, struct canvas *canvas,
+                                 struct rect area, int above, int below)
 {
     const struct experiment *experiment = view->explore->experiment;
     const struct explore_columns *columns = view->columns;
@@ -284,7 +284,7 @@ void explore_draw_table(const struct model *model, struct canvas *canvas, struct
                         const struct explore_columns *columns)
 {
     struct table_view view;
-    take_table_view(&view, model, canvas, columns);
+    build_table_view(&view, model, canvas, columns);
     int room = area.rows - 1, pitch = canvas->phone ? TAP_ROWS : canvas->large ? 2 : 1;
     while (pitch > 1 && pitch * view.line_count > room)
         pitch--;
@@ -292,14 +292,14 @@ void explore_draw_table(const struct model *model, struct canvas *canvas, struct
     int first = ui_max(0, ui_min(view.selected - visible / 2, view.line_count - visible));
     /* Padding needs a free row on each side, which the last row may lack at a pitch of 2. */
     int top = area.row + 1 + (pitch > 1), end = area.row + area.rows;
-    draw_headings(&view, canvas, area, first, view.line_count - visible - first);
+    draw_column_headings(&view, canvas, area, first, view.line_count - visible - first);
     for (int i = 0; i < visible; i++) {
         struct rect slab = {top + i * pitch, area.column, 1, area.columns};
         if (first + i == view.selected)
             ui_slab(canvas, slab, STYLE_SURFACE, pitch > 1 && slab.row + 1 < end);
         else if (pitch == TAP_ROWS)
             ui_slab(canvas, slab, STYLE_BAND, true);
-        draw_line(&view, canvas, slab.row, first + i);
+        draw_value_row(&view, canvas, slab.row, first + i);
     }
     /* The padding of the selected row would erase the targets of its neighbors. */
     for (int i = 0; i < visible; i++)

@@ -8,7 +8,7 @@ struct tab_strip {
     int gap;
 };
 
-static int measure_tabs(const struct tab_strip *tabs, int first, int end)
+static int measure_tabs_width(const struct tab_strip *tabs, int first, int end)
 {
     int width = -tabs->gap;
     for (int i = first; i < end; i++)
@@ -16,7 +16,7 @@ static int measure_tabs(const struct tab_strip *tabs, int first, int end)
     return width;
 }
 
-static void take_tabs(struct tab_strip *tabs, const struct model *model)
+static void build_tab_strip(struct tab_strip *tabs, const struct model *model)
 {
     const struct explore *explore = explore_of(model);
     const struct experiment_plan *plan = &explore->position.plan;
@@ -38,7 +38,7 @@ static void take_tabs(struct tab_strip *tabs, const struct model *model)
 }
 
 /* The real spelling of a value would distract from a tour, so it appears afterwards. */
-static const char *get_real_spelling(const struct explore *explore)
+static const char *get_real_config_text(const struct explore *explore)
 {
     int tab = explore->position.tab;
     const struct experiment_control *control = &explore->experiment->controls[tab];
@@ -48,7 +48,7 @@ static const char *get_real_spelling(const struct explore *explore)
 }
 
 /* In the stepper, the arrow keys run the requests' lines. */
-static struct spot get_tab_spot(const struct model *model, int by)
+static struct spot get_tab_arrow_click_target(const struct model *model, int by)
 {
     if (explore_of(model)->stepper)
         return spot_key(by < 0 ? "Shift Tab" : "Tab");
@@ -72,26 +72,27 @@ static void draw_phone_tab(const struct model *model, struct canvas *canvas, str
     column = ui_printf(canvas, area.row, column + 1, 0, STYLE_TEXT,
                        UI_YOU("›") " " UI_MUTED("%d/%d"), tabs->selected + 1, tabs->count);
     ui_right(canvas, area.row, end - 1, STYLE_CODE,
-             UI_FIT(end - column - 3, get_real_spelling(explore)));
-    canvas_spot(canvas, area.row - 1, 0, TAP_ROWS, TAP_COLUMNS, get_tab_spot(model, -1));
+             UI_FIT(end - column - 3, get_real_config_text(explore)));
+    canvas_spot(canvas, area.row - 1, 0, TAP_ROWS, TAP_COLUMNS,
+                get_tab_arrow_click_target(model, -1));
     canvas_spot(canvas, area.row - 1, TAP_COLUMNS, TAP_ROWS, end - TAP_COLUMNS,
-                get_tab_spot(model, 1));
+                get_tab_arrow_click_target(model, 1));
 }
 
 void explore_draw_tabs(const struct model *model, struct canvas *canvas, struct rect area)
 {
     struct tab_strip tabs = {.gap = canvas->large ? 6 : 3};
-    take_tabs(&tabs, model);
+    build_tab_strip(&tabs, model);
     if (canvas->phone) {
         draw_phone_tab(model, canvas, area, &tabs);
         return;
     }
-    while (tabs.gap > 3 && measure_tabs(&tabs, 0, tabs.count) > area.columns)
+    while (tabs.gap > 3 && measure_tabs_width(&tabs, 0, tabs.count) > area.columns)
         tabs.gap--;
     /* Tabs that do not fit scroll, and an arrow stands for those on each side. */
     int first = 0, end = tabs.count, column = area.column, right = area.column + area.columns;
     while (end - first > 1 &&
-           measure_tabs(&tabs, first, end) + 2 * (first > 0) + 2 * (end < tabs.count) >
+           measure_tabs_width(&tabs, first, end) + 2 * (first > 0) + 2 * (end < tabs.count) >
                area.columns) {
         if (end - 1 > tabs.selected + 1 || first == tabs.selected)
             end--;
@@ -101,7 +102,7 @@ void explore_draw_tabs(const struct model *model, struct canvas *canvas, struct 
     ui_rule(canvas, area.row + 1, area.column, area.columns);
     if (first > 0) {
         column = 1 + ui_text(canvas, area.row, column, 0, STYLE_YOU | STYLE_BOLD, "‹");
-        canvas_spot(canvas, area.row, area.column, 2, 2, get_tab_spot(model, -1));
+        canvas_spot(canvas, area.row, area.column, 2, 2, get_tab_arrow_click_target(model, -1));
     }
     for (int i = first; i < end; i++) {
         int start = column;
@@ -114,9 +115,9 @@ void explore_draw_tabs(const struct model *model, struct canvas *canvas, struct 
     }
     if (end < tabs.count) {
         ui_right(canvas, area.row, right, STYLE_YOU | STYLE_BOLD, "›");
-        canvas_spot(canvas, area.row, right - 2, 2, 2, get_tab_spot(model, 1));
+        canvas_spot(canvas, area.row, right - 2, 2, 2, get_tab_arrow_click_target(model, 1));
     } else {
         ui_right(canvas, area.row, right - 1, STYLE_CODE,
-                 UI_FIT(right - 1 - column, get_real_spelling(explore_of(model))));
+                 UI_FIT(right - 1 - column, get_real_config_text(explore_of(model))));
     }
 }

@@ -32,7 +32,7 @@ void explore_find_column_samples(const struct explore_row *row, uint64_t end_ns,
     *end = ui_min(ui_max(*end, *first + 1), row->sample_count);
 }
 
-static bool was_down_at(const struct status_history *history, uint64_t time_ns)
+static bool was_system_down_at(const struct status_history *history, uint64_t time_ns)
 {
     uint32_t count = status_history_until(history, time_ns);
     return count && (history->samples[count - 1].response == STATUS_NO_RESPONSE ||
@@ -56,14 +56,15 @@ static enum style get_column_style(const struct explore *explore, const struct l
             return STYLE_BAD;
     /* A status covers the second before it, so an outage shows in it only a second later. */
     if (!plan->fault_count || time_ns <= plan->faults[0].time_ns ||
-        !(was_down_at(history, time_ns) || was_down_at(history, time_ns + SECOND_NS)))
+        !(was_system_down_at(history, time_ns) || was_system_down_at(history, time_ns + SECOND_NS)))
         return STYLE_FLOW;
     return explore_strips_writes_at_risk(explore->experiment) ? STYLE_MUTED : STYLE_BAD;
 }
 
 /* The faults come first, because their labels matter more. */
-static int list_markers(struct timeline_marker markers[MAX_MARKERS], const struct model *model,
-                        const struct trial_snapshot *snapshot, const struct timeline_scale *scale)
+static int list_timeline_markers(struct timeline_marker markers[MAX_MARKERS],
+                                 const struct model *model, const struct trial_snapshot *snapshot,
+                                 const struct timeline_scale *scale)
 {
     const struct explore *explore = explore_of(model);
     const struct experiment_plan *plan = &explore->position.plan;
@@ -149,5 +150,6 @@ void explore_draw_timeline(const struct model *model, struct canvas *canvas, str
             ui_text(canvas, row, column, 0, get_column_style(explore, &snapshot->look, &scale, i),
                     "━");
     }
-    draw_markers_and_labels(canvas, area, markers, list_markers(markers, model, snapshot, &scale));
+    draw_markers_and_labels(canvas, area, markers,
+                            list_timeline_markers(markers, model, snapshot, &scale));
 }

@@ -136,6 +136,8 @@ struct explore_step {
     int index; /* Of the action, the value or the control. */
 };
 struct explore_step explore_get_next_step(const struct explore *explore);
+/* Returns the entry after `current`, or EXPERIMENT_NONE if that is the last one. */
+int explore_find_next_entry(const int *list, int count, int current);
 
 /* --- Words (text.c) --------------------------------------------------------------------------- */
 
@@ -173,6 +175,8 @@ void explore_take_next_step(struct model *model);
 int explore_list_buttons(const struct model *model, struct ui_button buttons[EXPLORE_BUTTONS]);
 /* The stepper's table of keys has these too. */
 void explore_step_tab(struct model *model, int by);
+bool explore_is_phone_sized(const struct model *model);
+enum listing explore_get_optional_key_listing(const struct model *model);
 bool explore_can_undo(const struct model *model);
 bool explore_can_start_tour(const struct model *model);
 void explore_start_tour(struct model *model);

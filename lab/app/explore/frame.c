@@ -4,7 +4,7 @@
 #include "lab/app/pictures/picture.h"
 
 /* All rows share one scale of dots, so that their pictures can be compared. */
-static int64_t find_max_at_risk(const struct explore *explore)
+static int64_t find_max_writes_at_risk(const struct explore *explore)
 {
     const struct experiment *experiment = explore->experiment;
     int tab = explore->position.tab;
@@ -42,7 +42,7 @@ bool explore_take_stage(struct stage *stage, const struct model *model)
     stage->fault_ns = playback->plan.fault_count ? playback->plan.faults[0].time_ns : 0;
     stage->span_ns = explore_get_timeline_end_ns(explore);
     stage->previous_span_ns = explore->previous_span_ns;
-    stage->max_at_risk = find_max_at_risk(explore);
+    stage->max_at_risk = find_max_writes_at_risk(explore);
     stage->selected = explore->selected;
     stage->detail = stop && !explore->selected ? stop->detail : NULL;
     return true;

@@ -9,7 +9,7 @@
 
 #define BUTTON_GAP 2
 
-static bool is_phone_sized(const struct model *model)
+bool explore_is_phone_sized(const struct model *model)
 {
     return model->columns < CANVAS_PHONE_COLUMNS;
 }
@@ -30,7 +30,7 @@ static bool has_typed_value(const struct model *model)
     return get_typed_value(explore_of(model)) != NULL;
 }
 
-static void explain_range(struct model *model)
+static void show_allowed_number_range(struct model *model)
 {
     const struct experiment_value *value = get_typed_value(explore_of(model));
     model_tell(model,
@@ -39,13 +39,13 @@ static void explain_range(struct model *model)
                GROUPED((uint64_t)value->min), GROUPED((uint64_t)value->max));
 }
 
-static void submit_number(struct model *model)
+static void submit_typed_number(struct model *model)
 {
     struct explore *explore = explore_of(model);
     struct explore_position next = explore->position;
     if (!plan_choose_value(explore->experiment, &next.plan, next.tab, model->field.text,
                            &(struct error){0})) {
-        explain_range(model);
+        show_allowed_number_range(model);
         return;
     }
     keys_leave_field(model);
@@ -53,7 +53,7 @@ static void submit_number(struct model *model)
 }
 
 static const struct action number_keys[] = {
-    {"Enter", ON_LINE, {"replay", "다시 실행"}, .call = submit_number},
+    {"Enter", ON_LINE, {"replay", "다시 실행"}, .call = submit_typed_number},
     {"Esc", ON_LINE, {"cancel", "취소"}, .call = keys_leave_field},
     {0}};
 
@@ -64,12 +64,12 @@ static void ask_for_number(struct model *model)
 {
     field_clear(&model->field);
     model->asking = &number_field;
-    explain_range(model);
+    show_allowed_number_range(model);
 }
 
 /* --- Values and tabs -------------------------------------------------------------------------- */
 
-static int find_neighbor(const int *list, int count, int current, int by)
+static int find_adjacent_entry(const int *list, int count, int current, int by)
 {
     int index = 0;
     while (index + 1 < count && list[index] != current)
@@ -99,7 +99,8 @@ void explore_step_value(struct model *model, int by)
     }
     int values[EXPERIMENT_VALUES], count = explore_list_values(explore_of(model), values);
     if (count)
-        select_value(model, find_neighbor(values, count, position->plan.values[position->tab], by));
+        select_value(model,
+                     find_adjacent_entry(values, count, position->plan.values[position->tab], by));
 }
 
 void explore_step_tab(struct model *model, int by)
@@ -136,7 +137,7 @@ static bool has_picture_items(const struct model *model)
     return count_picture_items(model) > 0;
 }
 
-static void step_item(struct model *model, int by)
+static void cycle_selected_picture_item(struct model *model, int by)
 {
     int choices = (int)count_picture_items(model) + 1;
     explore_of(model)->selected =
@@ -239,7 +240,7 @@ int explore_list_buttons(const struct model *model, struct ui_button buttons[EXP
                                   .large = model->rows >= CANVAS_LARGE_ROWS &&
                                            model->columns >= CANVAS_LARGE_COLUMNS};
     char label[EXPLORE_LABEL_BYTES] = "";
-    int total = is_phone_sized(model) ? 0 : list_all_buttons(model, buttons), count = 0;
+    int total = explore_is_phone_sized(model) ? 0 : list_all_buttons(model, buttons), count = 0;
     explore_append_step_label(&TEXT(label), explore_of(model),
                               explore_get_next_step(explore_of(model)), model->language);
     int room = ui_min(page_body(&screen).columns, PAGE_TEXT_COLUMNS) -
@@ -251,7 +252,7 @@ int explore_list_buttons(const struct model *model, struct ui_button buttons[EXP
 
 /* --- The table of keys ------------------------------------------------------------------------ */
 
-static bool press_fault_key(struct model *model, const struct key *key)
+static bool add_fault_for_key(struct model *model, const struct key *key)
 {
     const char name[] = {(char)key->letter, 0};
     explore_add_fault(model, experiment_find_action(explore_of(model)->experiment, name));
@@ -259,7 +260,7 @@ static bool press_fault_key(struct model *model, const struct key *key)
 }
 
 /* These keys depend on the file. One that has no room for its button is on the key line. */
-static const struct action *list_file_keys(const struct model *model)
+static const struct action *list_experiment_keys(const struct model *model)
 {
     static const struct state_type type = {(EXPLORE_BUTTONS + 1) * sizeof(struct action)};
     const struct explore *explore = explore_of(model);
@@ -272,7 +273,7 @@ static const struct action *list_file_keys(const struct model *model)
             *row++ = (struct action){action->key,
                                      IN_HELP,
                                      {action->label.in[0], action->label.in[1]},
-                                     .act = press_fault_key,
+                                     .act = add_fault_for_key,
                                      .group = KEYS_BREAK};
     }
     *row++ = (struct action){"R", IN_HELP, {"start over", "처음부터"}, .call = explore_start_over};
@@ -286,7 +287,7 @@ static const struct action *list_file_keys(const struct model *model)
     return rows;
 }
 
-static const char *get_playback_words(const struct model *model, uint32_t scroll_most)
+static const char *get_playback_key_label(const struct model *model, uint32_t scroll_most)
 {
     const struct explore *explore = explore_of(model);
     (void)scroll_most;
@@ -296,7 +297,7 @@ static const char *get_playback_words(const struct model *model, uint32_t scroll
 }
 
 /* A tour keeps the key line short. Everything is still in the help. */
-static enum listing list_after_tour(const struct model *model)
+enum listing explore_get_optional_key_listing(const struct model *model)
 {
     return explore_is_touring(explore_of(model)) ? IN_HELP : IF_ROOM;
 }
@@ -306,9 +307,9 @@ bool explore_can_undo(const struct model *model)
     return explore_of(model)->undo_count > 0;
 }
 
-static bool fits_sandbox(const struct model *model)
+static bool is_wide_enough_for_sandbox(const struct model *model)
 {
-    return !is_phone_sized(model);
+    return !explore_is_phone_sized(model);
 }
 
 bool explore_has_next_step(const struct model *model)
@@ -316,7 +317,7 @@ bool explore_has_next_step(const struct model *model)
     return explore_of(model)->host->go_next != NULL;
 }
 
-static enum listing list_skip(const struct model *model)
+static enum listing get_skip_key_listing(const struct model *model)
 {
     return explore_get_next_step(explore_of(model)).kind == EXPLORE_LEAVE ? IN_HELP : ON_LINE;
 }
@@ -327,9 +328,9 @@ void explore_skip_to_next_step(struct model *model)
 }
 
 /* Explore's runs are not the model's session, so commands are typed in the sandbox. */
-static bool type_in_sandbox(struct model *model, const struct key *key)
+static bool forward_key_to_sandbox(struct model *model, const struct key *key)
 {
-    if (!fits_sandbox(model))
+    if (!is_wide_enough_for_sandbox(model))
         return true;
     explore_open_sandbox(model);
     return explore_is_shown(model) || actions_press(model, key);
@@ -357,7 +358,7 @@ unsigned explore_list_menu(const struct model *model, struct action rows[MENU_RO
     if (explore_can_undo(model))
         rows[count++] = (struct action){"u", .words = {"Undo", "되돌리기"}};
     rows[count++] = (struct action){"y", .words = {"Copy a link", "링크 복사"}};
-    if (explore_has_next_step(model) && list_skip(model) == ON_LINE)
+    if (explore_has_next_step(model) && get_skip_key_listing(model) == ON_LINE)
         rows[count++] =
             (struct action){"]", .words = {"Skip to the question", "질문으로 건너뛰기"}};
     return count;
@@ -388,38 +389,43 @@ static const struct action live_picture_keys[] = {
     {"Tab",
      IF_ROOM,
      {"packets", "패킷 보기"},
-     .step = step_item,
+     .step = cycle_selected_picture_item,
      .by = 1,
      .here = has_picture_items},
-    {"Shift Tab", UNLISTED, .step = step_item, .by = -1, .here = has_picture_items},
+    {"Shift Tab", UNLISTED, .step = cycle_selected_picture_item, .by = -1,
+     .here = has_picture_items},
     {"]",
      ON_LINE,
      {"skip to the question", "질문으로 건너뛰기"},
      .call = explore_skip_to_next_step,
      .here = explore_has_next_step,
-     .listed = list_skip},
-    {.also = no_keys, .also_listed_by = list_file_keys},
+     .listed = get_skip_key_listing},
+    {.also = no_keys, .also_listed_by = list_experiment_keys},
     {"Space",
      IF_ROOM,
      {"play on", "계속 실행"},
      .call = explore_toggle_playback,
-     .says = get_playback_words,
-     .listed = list_after_tour,
+     .says = get_playback_key_label,
+     .listed = explore_get_optional_key_listing,
      .group = KEYS_TIME},
     {"y",
      IF_ROOM,
      {"copy a link", "링크 복사"},
      .call = explore_copy_link,
-     .listed = list_after_tour},
+     .listed = explore_get_optional_key_listing},
     {"s",
      IF_ROOM,
      {"sandbox", "샌드박스"},
      .call = explore_open_sandbox,
-     .here = fits_sandbox,
-     .listed = list_after_tour},
+     .here = is_wide_enough_for_sandbox,
+     .listed = explore_get_optional_key_listing},
     {"u", IN_HELP, {"undo", "되돌리기"}, .call = explore_undo, .here = explore_can_undo},
-    {":", UNLISTED, .act = type_in_sandbox, .second = ';'},
-    {"M", IN_HELP, {"menu", "메뉴"}, .call = explore_open_phone_menu, .here = is_phone_sized},
+    {":", UNLISTED, .act = forward_key_to_sandbox, .second = ';'},
+    {"M",
+     IN_HELP,
+     {"menu", "메뉴"},
+     .call = explore_open_phone_menu,
+     .here = explore_is_phone_sized},
     {0}};
 
 static bool shows_live_picture(const struct model *model)

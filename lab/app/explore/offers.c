@@ -20,14 +20,14 @@ const struct experiment_stop *explore_get_stop(const struct explore *explore)
 }
 
 /* Returns what the tour has reached, or NULL if it no longer limits the screen. */
-static const struct experiment_mask *get_reached(const struct explore *explore)
+static const struct experiment_mask *get_tour_visibility_mask(const struct explore *explore)
 {
     return explore_is_touring(explore) ? &explore->tour->stops[explore->position.stop].shown : NULL;
 }
 
 int explore_list_tabs(const struct explore *explore, int tabs[EXPERIMENT_CONTROLS])
 {
-    const struct experiment_mask *reached = get_reached(explore);
+    const struct experiment_mask *reached = get_tour_visibility_mask(explore);
     int count = 0;
     for (int i = 0; i < explore->experiment->control_count; i++)
         if (plan_has_control(explore->experiment, &explore->position.plan, i) &&
@@ -38,7 +38,7 @@ int explore_list_tabs(const struct explore *explore, int tabs[EXPERIMENT_CONTROL
 
 int explore_list_values(const struct explore *explore, int values[EXPERIMENT_VALUES])
 {
-    const struct experiment_mask *reached = get_reached(explore);
+    const struct experiment_mask *reached = get_tour_visibility_mask(explore);
     int tab = explore->position.tab, count = 0;
     for (int i = 0; tab != EXPERIMENT_NONE && i < explore->experiment->controls[tab].value_count;
          i++)
@@ -72,7 +72,7 @@ bool explore_withholds_value(const struct explore *explore, int value)
 
 bool explore_shows_action(const struct explore *explore, int action)
 {
-    const struct experiment_mask *reached = get_reached(explore);
+    const struct experiment_mask *reached = get_tour_visibility_mask(explore);
     return !set_has(explore->hidden.actions, action) &&
            (!reached || set_has(reached->actions, action)) &&
            plan_meets_filter(explore->experiment, &explore->position.plan, EXPERIMENT_NONE,
@@ -122,8 +122,7 @@ uint64_t explore_get_timeline_end_ns(const struct explore *explore)
 
 /* --- The main button -------------------------------------------------------------------------- */
 
-/* Returns the entry after `current`, or EXPERIMENT_NONE if that is the last one. */
-static int find_successor(const int *list, int count, int current)
+int explore_find_next_entry(const int *list, int count, int current)
 {
     for (int i = 0; i + 1 < count; i++)
         if (list[i] == current)
@@ -150,10 +149,10 @@ struct explore_step explore_get_next_step(const struct explore *explore)
     if (value_count && experiment->controls[position->tab].values[values[value_count - 1]].is_typed)
         value_count--;
     int tab_count = explore_list_tabs(explore, tabs);
-    int value = value_count
-                    ? find_successor(values, value_count, position->plan.values[position->tab])
-                    : EXPERIMENT_NONE;
-    int tab = find_successor(tabs, tab_count, position->tab);
+    int value = value_count ? explore_find_next_entry(values, value_count,
+                                                      position->plan.values[position->tab])
+                            : EXPERIMENT_NONE;
+    int tab = explore_find_next_entry(tabs, tab_count, position->tab);
     if (value != EXPERIMENT_NONE)
         return (struct explore_step){EXPLORE_NEXT_VALUE, value};
     if (explore->host->go_next)

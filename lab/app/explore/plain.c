@@ -13,8 +13,8 @@
 /* --- The table -------------------------------------------------------------------------------- */
 
 /* Line 0 has the headings, and column 0 the labels. */
-static void append_cell(struct text *to, const struct explore *explore, int value, int measure,
-                        enum language language)
+static void append_table_cell(struct text *to, const struct explore *explore, int value,
+                              int measure, enum language language)
 {
     const struct experiment *experiment = explore->experiment;
     int tab = explore->position.tab;
@@ -65,8 +65,8 @@ void explore_append_table(struct text *to, const struct explore *explore, enum l
     char cells[1 + EXPERIMENT_VALUES][1 + EXPERIMENT_VISIBLE_MEASURES][EXPLORE_LABEL_BYTES];
     for (int line = 0; line < lines; line++)
         for (int i = 0; i < columns; i++) {
-            append_cell(&TEXT_CLEARED(cells[line][i]), explore, values[line], measures[i],
-                        language);
+            append_table_cell(&TEXT_CLEARED(cells[line][i]), explore, values[line], measures[i],
+                              language);
             widths[i] = ui_max(widths[i], canvas_width(cells[line][i]));
         }
     for (int line = 0; line < lines; line++) {
@@ -154,7 +154,7 @@ void explore_append_settings(struct text *to, const struct model *model)
     }
 }
 
-static void append_choices(struct text *to, const struct model *model)
+static void append_settings_and_faults(struct text *to, const struct model *model)
 {
     const struct explore *explore = explore_of(model);
     const struct experiment *experiment = explore->experiment;
@@ -165,7 +165,7 @@ static void append_choices(struct text *to, const struct model *model)
                         experiment->actions[i].label.in[model->language]);
 }
 
-static void print_state(struct model *model, bool lists_choices)
+static void print_explore_state(struct model *model, bool lists_choices)
 {
     struct explore *explore = explore_of(model);
     char words[TABLE_BYTES] = "\n", run[LINE_BYTES] = "";
@@ -177,13 +177,13 @@ static void print_state(struct model *model, bool lists_choices)
         text_printf(&text, "[%s]\n", run + 1);
     append_caption_and_table(&text, model, false);
     if (lists_choices)
-        append_choices(&text, model);
+        append_settings_and_faults(&text, model);
     append_main_button(&text, model);
     fputs(words, stdout);
 }
 
 /* No clock runs here, so a fault without a time comes where the previous run ended. */
-static void add_plain_fault(struct model *model, int action)
+static void add_fault_at_end_of_run(struct model *model, int action)
 {
     const struct explore *explore = explore_of(model);
     struct explore_position next = explore->position;
@@ -198,7 +198,8 @@ static void add_plain_fault(struct model *model, int action)
 }
 
 /* What a lesson hides cannot be typed either. */
-static bool reveals_hidden(const struct explore *explore, const struct explore_position *position)
+static bool uses_hidden_setting_or_fault(const struct explore *explore,
+                                         const struct explore_position *position)
 {
     const struct experiment_mask *hidden = &explore->hidden;
     bool reveals =
@@ -213,7 +214,7 @@ static bool reveals_hidden(const struct explore *explore, const struct explore_p
 }
 
 /* Each word is `SETTING=VALUE`, `KEY@TIME`, or the name of the setting to compare. */
-static bool apply_words(struct model *model, const char *line)
+static bool apply_typed_arguments(struct model *model, const char *line)
 {
     const struct explore *explore = explore_of(model);
     const struct experiment *experiment = explore->experiment;
@@ -231,7 +232,7 @@ static bool apply_words(struct model *model, const char *line)
     }
     if (valid && next.tab != EXPERIMENT_NONE && !plan_has_control(experiment, &next.plan, next.tab))
         valid = error_set(&error, ERROR_EXPLORE_ABSENT, 0, experiment->controls[next.tab].name);
-    if (valid && reveals_hidden(explore, &next))
+    if (valid && uses_hidden_setting_or_fault(explore, &next))
         valid = error_set(&error, ERROR_EXPLORE_HIDDEN, 0, line);
     if (!valid) {
         char why[LINE_BYTES] = "";
@@ -258,23 +259,23 @@ bool explore_run_common_line(struct model *model, const char *line)
         puts(model->answer);
         return false;
     } else {
-        return apply_words(model, line);
+        return apply_typed_arguments(model, line);
     }
     return true;
 }
 
 /* Returns true if the state has to be printed again. */
-static bool run_plain_line(struct model *model, const char *line)
+static bool run_explore_input_line(struct model *model, const char *line)
 {
     struct explore *explore = explore_of(model);
     struct explore_step step = explore_get_next_step(explore);
     int action = experiment_find_action(explore->experiment, line);
     if (!line[0] && step.kind == EXPLORE_NEXT_FAULT)
-        add_plain_fault(model, step.index);
+        add_fault_at_end_of_run(model, step.index);
     else if (!line[0])
         explore_take_next_step(model);
     else if (action != EXPERIMENT_NONE && explore_shows_action(explore, action))
-        add_plain_fault(model, action);
+        add_fault_at_end_of_run(model, action);
     else if (strcmp(line, "R") == 0)
         explore_start_over(model);
     else
@@ -292,9 +293,10 @@ enum plain_way explore_run_plain(struct model *model)
                       (explore->host->go_next ? PLAIN_BEFORE_GUESS : 0) |
                       (explore->tour ? PLAIN_HAS_TOUR : 0);
     bool listed_choices = false;
-    for (bool changed = true; explore_is_shown(model); changed = run_plain_line(model, line)) {
+    for (bool changed = true; explore_is_shown(model);
+         changed = run_explore_input_line(model, line)) {
         if (changed)
-            print_state(model, !listed_choices && !explore_is_touring(explore));
+            print_explore_state(model, !listed_choices && !explore_is_touring(explore));
         listed_choices = !explore_is_touring(explore);
         enum plain_way way = plain_read(model, line, sizeof line, offers);
         if (way != PLAIN_LINE)

@@ -12,7 +12,7 @@
 /* The status bar covers the last second, so only then does it show nothing but the fault. */
 #define WORST_DELAY_NS SECOND_NS
 
-static uint64_t get_session_ns(const struct playback *playback)
+static uint64_t get_session_time_ns(const struct playback *playback)
 {
     return playback->run.session ? session_now(playback->run.session) : 0;
 }
@@ -24,8 +24,9 @@ static uint64_t get_last_fault_ns(const struct experiment_plan *plan)
 
 /* --- Frames ----------------------------------------------------------------------------------- */
 
-static void take_frame(struct playback *playback)
+static void capture_playback_frame(struct playback *playback)
 {
+    assert(playback->run.session);
     trial_snapshot_take(&playback->frame, playback->worker.recorders[0], playback->run.session, 0);
     trial_snapshot_free(playback->stale);
     playback->stale = NULL;
@@ -34,13 +35,13 @@ static void take_frame(struct playback *playback)
     playback->since_frame_ns = 0;
 }
 
-static void keep_worst_moment(void *user)
+static void snapshot_if_worst_moment(void *user)
 {
     struct playback *playback = user;
     const struct experiment *experiment = playback->experiment;
     uint64_t from_ns =
         get_last_fault_ns(&playback->plan) + min_u64(WORST_DELAY_NS, experiment->settle_ns / 2);
-    if (!playback->plan.fault_count || get_session_ns(playback) < from_ns ||
+    if (!playback->plan.fault_count || get_session_time_ns(playback) < from_ns ||
         !trial_worker_is_at_worst(&playback->worker, 0, from_ns))
         return;
     trial_worker_take_snapshot(&playback->worker, 0);
@@ -53,6 +54,7 @@ static void keep_worst_moment(void *user)
 
 const struct trial_snapshot *playback_get_snapshot(const struct playback *playback)
 {
+    assert(!playback->shows_worst || (playback->has_worst && !playback->is_playing));
     return playback->shows_worst ? playback->worst.snapshot
            : playback->has_frame ? playback->frame
                                  : playback->stale;
@@ -97,6 +99,7 @@ void playback_sweep(struct playback *playback, uint64_t to_ns)
 
 void playback_continue(struct playback *playback, const struct experiment_plan *plan)
 {
+    assert(playback->experiment);
     assert(plan->fault_count >= playback->plan.fault_count);
     if (playback->shows_worst) {
         playback_restart(playback, playback->experiment, plan, playback->records,
@@ -110,10 +113,11 @@ void playback_continue(struct playback *playback, const struct experiment_plan *
 
 static void open_playback_session(struct playback *playback)
 {
+    assert(!playback->worker.session && !playback->frame);
     playback->worker = (struct trial_worker){.recordings = &playback->worst,
                                              .records = playback->records,
                                              .owner = playback,
-                                             .on_sample = keep_worst_moment};
+                                             .on_sample = snapshot_if_worst_moment};
     bool opened = experiment_run_open(&playback->run, playback->experiment, &playback->plan,
                                       trial_worker_make_options(&playback->worker));
     playback->worker.session = playback->run.session;
@@ -125,25 +129,26 @@ static void open_playback_session(struct playback *playback)
 }
 
 /* A loss that was recovered later, as by a chat's catch-up, would contradict the run's result. */
-static bool has_recovered_loss(const struct playback *playback)
+static bool has_recovered_lost_writes(const struct playback *playback)
 {
     const struct trial_snapshot *end = playback_get_snapshot(playback);
     return end && end->look.status.values[STATUS_LOST] <
                       playback->worst.snapshot->look.status.values[STATUS_LOST];
 }
 
-static void end_course(struct playback *playback, const struct playback_course *course)
+static void stop_or_loop_playback(struct playback *playback, const struct playback_course *course)
 {
+    assert(playback->is_playing && get_session_time_ns(playback) >= course->stop_ns);
     if (course->ending == PLAYBACK_LOOPS) {
         playback_restart(playback, playback->experiment, &playback->plan, playback->records,
                          playback->experiment->warm_up_ns);
         return;
     }
-    take_frame(playback);
+    capture_playback_frame(playback);
     playback->is_playing = false;
     playback->shows_worst = course->ending == PLAYBACK_SHOWS_WORST && playback->has_worst &&
-                            playback->worst.snapshot->look.now_ns < get_session_ns(playback) &&
-                            !has_recovered_loss(playback);
+                            playback->worst.snapshot->look.now_ns < get_session_time_ns(playback) &&
+                            !has_recovered_lost_writes(playback);
 }
 
 /* --- Time ------------------------------------------------------------------------------------- */
@@ -153,7 +158,7 @@ bool playback_is_behind(const struct playback *playback)
     const struct experiment_run *run = &playback->run;
     if (!playback->experiment || run->result.error.id)
         return false;
-    return !run->session || get_session_ns(playback) < playback->goal_ns ||
+    return !run->session || get_session_time_ns(playback) < playback->goal_ns ||
            (run->next_fault < run->plan.fault_count &&
             run->plan.faults[run->next_fault].time_ns <= playback->goal_ns);
 }
@@ -161,7 +166,7 @@ bool playback_is_behind(const struct playback *playback)
 bool playback_pass_time(struct playback *playback, const struct playback_course *course,
                         uint64_t elapsed_ns)
 {
-    uint64_t now_ns = get_session_ns(playback);
+    uint64_t now_ns = get_session_time_ns(playback);
     if (!playback->is_playing || now_ns < playback->hidden_until_ns)
         return false;
     bool sweeps = now_ns < playback->sweep_to_ns;
@@ -177,7 +182,7 @@ bool playback_pass_time(struct playback *playback, const struct playback_course 
     bool is_late = playback->frame_is_due && playback->frame && now_ns > 0 &&
                    playback_is_behind(playback) && playback->since_frame_ns > elapsed_ns;
     if (is_late)
-        take_frame(playback);
+        capture_playback_frame(playback);
     playback->frame_is_due |= playback->since_frame_ns >= (sweeps ? SWEEP_FRAME_NS : FRAME_NS);
     return is_late;
 }
@@ -199,18 +204,18 @@ bool playback_work(struct playback *playback, const struct playback_course *cour
     if (!arrived || playback_is_behind(playback)) {
         /* A replay shows its start at once, because a heavy run takes long to reach its goal. */
         bool shows_start =
-            !playback->has_frame && !playback->hidden_until_ns && get_session_ns(playback) > 0;
+            !playback->has_frame && !playback->hidden_until_ns && get_session_time_ns(playback) > 0;
         if (shows_start)
-            take_frame(playback);
+            capture_playback_frame(playback);
         return shows_start;
     }
-    if (playback->is_playing && get_session_ns(playback) >= course->stop_ns) {
-        end_course(playback, course);
+    if (playback->is_playing && get_session_time_ns(playback) >= course->stop_ns) {
+        stop_or_loop_playback(playback, course);
         return true;
     }
     if (!playback->frame_is_due)
         return false;
-    take_frame(playback);
+    capture_playback_frame(playback);
     return true;
 }
 
@@ -233,6 +238,7 @@ bool playback_has_arrived(const struct playback *playback)
 bool playback_allows_action(const struct playback *playback, int action)
 {
     const struct experiment *experiment = playback->experiment;
+    assert(action >= 0 && action < EXPERIMENT_ACTIONS);
     if (playback->shows_worst)
         return set_has(playback->worst_actions, action);
     if (playback->run.result.error.id || playback->run.next_fault < playback->plan.fault_count)

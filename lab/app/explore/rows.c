@@ -9,6 +9,9 @@
 #define SAMPLE_UNIT_NS (10 * MS_NS)
 #define MAX_WORKERS    4 /* Each one keeps a world in memory. */
 
+_Static_assert(EXPLORE_CACHED_ROWS >= 2 * EXPLORE_WANTED_ROWS,
+               "A request must not evict a row that is wanted or running.");
+
 struct row_worker {
     struct explore_row *row;
     struct trial_worker trial;
@@ -20,7 +23,7 @@ struct row_worker {
 
 /* --- The strip -------------------------------------------------------------------------------- */
 
-static void sample_strip(void *user)
+static void sample_strip_metric(void *user)
 {
     struct row_worker *worker = user;
     const struct experiment *experiment = worker->run.experiment;
@@ -33,7 +36,7 @@ static void sample_strip(void *user)
     row->samples[row->sample_count++] = known ? value.number : 0;
 }
 
-static void note_request_end(void *user, const struct record *record)
+static void record_request_end_time(void *user, const struct record *record)
 {
     if (record->what == TRACE_REQUEST_DONE || record->what == TRACE_REQUEST_FAILED)
         ((struct row_worker *)user)->row->last_request_ns = record->time_ns;
@@ -41,6 +44,7 @@ static void note_request_end(void *user, const struct record *record)
 
 static int count_samples_until(const struct explore_row *row, uint64_t time_ns)
 {
+    assert(row->sample_ns > 0);
     uint64_t count = time_ns / row->sample_ns;
     return count < (uint64_t)row->sample_count ? (int)count : row->sample_count;
 }
@@ -50,6 +54,7 @@ static int count_samples_until(const struct explore_row *row, uint64_t time_ns)
 static void mark_lost_writes(struct row_worker *worker)
 {
     struct explore_row *row = worker->row;
+    assert(row->plan.fault_count > 0);
     for (int fault = 0; fault < row->plan.fault_count; fault++) {
         int i = count_samples_until(row, row->plan.faults[fault].time_ns) - 1;
         if (worker->lost[fault + 1] <= worker->lost[fault] || i < 0)
@@ -63,7 +68,7 @@ static void mark_lost_writes(struct row_worker *worker)
 }
 
 /* Any other metric is harmed where it is twice as bad as at any time shortly before the fault. */
-static void mark_harm(struct explore_row *row, bool more_is_better)
+static void mark_degraded_samples(struct explore_row *row, bool more_is_better)
 {
     int first = count_samples_until(row, row->plan.faults[0].time_ns);
     int64_t usual = first ? row->samples[first - 1] : 0;
@@ -89,12 +94,12 @@ static void mark_destroyed_samples(struct row_worker *worker)
     if (explore_strips_writes_at_risk(experiment))
         mark_lost_writes(worker);
     else
-        mark_harm(worker->row, metric.sense == SENSE_BENEFIT);
+        mark_degraded_samples(worker->row, metric.sense == SENSE_BENEFIT);
 }
 
 /* --- The runner's callbacks ------------------------------------------------------------------- */
 
-static bool start_row(void *table, void *state, uint64_t index)
+static bool start_next_queued_row(void *table, void *state, uint64_t index)
 {
     struct explore_rows *rows = table;
     (void)index;
@@ -112,7 +117,7 @@ static bool open_row_session(const struct experiment *experiment, struct row_wor
 {
     struct explore_row *row = worker->row;
     worker->trial = (struct trial_worker){
-        .owner = worker, .on_sample = sample_strip, .on_record = note_request_end};
+        .owner = worker, .on_sample = sample_strip_metric, .on_record = record_request_end_time};
     struct session_options options = trial_worker_make_options(&worker->trial);
     row->sample_ns = (row->end_ns / EXPLORE_ROW_SAMPLES / SAMPLE_UNIT_NS + 1) * SAMPLE_UNIT_NS;
     options.sample_ns = experiment->strip == EXPERIMENT_NONE ? 0 : row->sample_ns;
@@ -121,11 +126,13 @@ static bool open_row_session(const struct experiment *experiment, struct row_wor
     return opened;
 }
 
-static bool step_row(void *table, void *state, uint64_t max_events)
+static bool advance_row_run(void *table, void *state, uint64_t max_events)
 {
     const struct experiment *experiment = ((struct explore_rows *)table)->experiment;
     struct row_worker *worker = state;
     struct explore_row *row = worker->row;
+    assert(row->state == EXPLORE_ROW_RUNNING);
+    assert(worker->lost_count <= row->plan.fault_count);
     if (!worker->run.session)
         return !open_row_session(experiment, worker);
     /* The run pauses just before each fault, to learn which of the faults lose writes. */
@@ -144,7 +151,7 @@ static bool step_row(void *table, void *state, uint64_t max_events)
 }
 
 /* A row that is abandoned starts again from 0 s when it is wanted. */
-static void release_row(void *state)
+static void release_row_worker(void *state)
 {
     struct row_worker *worker = state;
     if (worker->row && worker->row->state == EXPLORE_ROW_RUNNING)
@@ -153,16 +160,17 @@ static void release_row(void *state)
     worker->row = NULL;
 }
 
-static bool finish_row(void *table, void *state)
+static bool store_row_result(void *table, void *state)
 {
     struct row_worker *worker = state;
     (void)table;
+    assert(worker->row->state == EXPLORE_ROW_RUNNING);
     experiment_run_measure(&worker->run);
     worker->row->result = worker->run.result;
     if (!worker->run.result.error.id)
         mark_destroyed_samples(worker);
     worker->row->state = EXPLORE_ROW_DONE;
-    release_row(worker);
+    release_row_worker(worker);
     return true;
 }
 
@@ -178,7 +186,8 @@ const struct explore_row *explore_rows_find(const struct explore_rows *rows,
     return NULL;
 }
 
-static struct explore_row *claim_row(struct explore_rows *rows, const struct experiment_plan *plan)
+static struct explore_row *find_or_add_cached_row(struct explore_rows *rows,
+                                                  const struct experiment_plan *plan)
 {
     struct explore_row *row = (struct explore_row *)explore_rows_find(rows, plan);
     if (!row) {
@@ -196,8 +205,8 @@ static struct explore_row *claim_row(struct explore_rows *rows, const struct exp
 
 /* The runs continue only if all of them are still wanted. They also yield to the first plan's row,
  * which is what the headline waits for. */
-static bool keeps_running(const struct explore_rows *rows, const struct experiment_plan *plans,
-                          int count)
+static bool can_keep_current_runs(const struct explore_rows *rows,
+                                  const struct experiment_plan *plans, int count)
 {
     const struct explore_row *first = count ? explore_rows_find(rows, plans) : NULL;
     if (!first || first->state == EXPLORE_ROW_QUEUED)
@@ -218,12 +227,12 @@ void explore_rows_request(struct explore_rows *rows, const struct experiment *ex
 {
     assert(count <= EXPLORE_WANTED_ROWS && (!rows->experiment || rows->experiment == experiment));
     rows->experiment = experiment;
-    if (!keeps_running(rows, plans, count))
+    if (!can_keep_current_runs(rows, plans, count))
         trials_cancel_runs(&rows->runner);
     rows->wanted_count = 0;
     for (int i = 0; i < count; i++)
         if (plan_is_complete(experiment, &plans[i]))
-            rows->wanted[rows->wanted_count++] = claim_row(rows, &plans[i]);
+            rows->wanted[rows->wanted_count++] = find_or_add_cached_row(rows, &plans[i]);
 }
 
 bool explore_rows_are_busy(const struct explore_rows *rows)
@@ -237,10 +246,10 @@ bool explore_rows_are_busy(const struct explore_rows *rows)
 bool explore_rows_work(struct explore_rows *rows)
 {
     static const struct runner_ops ops = {.worker_bytes = sizeof(struct row_worker),
-                                          .start = start_row,
-                                          .step = step_row,
-                                          .finish = finish_row,
-                                          .release = release_row};
+                                          .start = start_next_queued_row,
+                                          .step = advance_row_run,
+                                          .finish = store_row_result,
+                                          .release = release_row_worker};
     return explore_rows_are_busy(rows) &&
            trials_run_slice(&rows->runner, &ops, rows, MAX_WORKERS, TRIALS_USE_CORES);
 }

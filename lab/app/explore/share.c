@@ -23,7 +23,8 @@ bool explore_apply_word(struct explore_position *position, const struct experime
     return plan_apply_word(experiment, &position->plan, word, control, error);
 }
 
-static void append_position_words(struct text *to, const struct explore *explore, char separator)
+static void append_position_arguments(struct text *to, const struct explore *explore,
+                                      char separator)
 {
     plan_append_words(to, explore->experiment, &explore->position.plan, separator);
     if (!explore->position.order[0] || explore->position.uses_edits)
@@ -67,13 +68,13 @@ bool explore_append_address(struct text *to, const struct explore *explore)
     if (!experiment->is_built_in)
         return false;
     text_printf(to, "explore=%s", experiment->name);
-    append_position_words(to, explore, ',');
+    append_position_arguments(to, explore, ',');
     if (explore->position.tab > 0)
         text_printf(to, "&compare=%s", experiment->controls[explore->position.tab].name);
     return true;
 }
 
-static void append_shell_word(struct text *to, const char *word)
+static void append_shell_quoted_path(struct text *to, const char *word)
 {
     text_add(to, word[0] == '-' ? "'./" : "'");
     for (; *word; word++)
@@ -85,11 +86,11 @@ static void append_shell_word(struct text *to, const char *word)
 }
 
 /* A link cannot hold a user's file, so that run is shared as a command. */
-static void append_file_command(struct text *to, const struct explore *explore)
+static void append_explore_file_command(struct text *to, const struct explore *explore)
 {
     text_add(to, "outage explore ");
-    append_shell_word(to, explore->experiment->path);
-    append_position_words(to, explore, ' ');
+    append_shell_quoted_path(to, explore->experiment->path);
+    append_position_arguments(to, explore, ' ');
 }
 
 bool explore_append_link(struct text *to, const struct explore *explore)
@@ -97,7 +98,7 @@ bool explore_append_link(struct text *to, const struct explore *explore)
     char address[2 * PLACE_BYTES] = "";
     if (explore_append_address(&TEXT(address), explore))
         return for_chat_append_link(to, address);
-    append_file_command(to, explore);
+    append_explore_file_command(to, explore);
     return false;
 }
 
@@ -122,14 +123,14 @@ void explore_copy_link(struct model *model)
                       words);
         return;
     }
-    append_file_command(&text, explore);
+    append_explore_file_command(&text, explore);
     for_chat_line(model,
                   tr(model->language, "With the same file, this command opens the same run.",
                      "같은 파일이 있으면 이 명령으로 같은 실행을 열 수 있습니다."),
                   words);
 }
 
-static struct kept_picture explore_describe_picture(const struct model *model)
+static struct kept_picture capture_picture_for_sandbox(const struct model *model)
 {
     static struct stage stage; /* It is too large for the stack. */
     explore_take_stage(&stage, model);
@@ -147,7 +148,7 @@ void explore_open_sandbox(struct model *model)
                                                             : explore->playback.run.result.skipped};
     char *script = experiment_make_script(explore->experiment, &explore->position.plan, &result);
     uint64_t clock_ns = playback_get_clock_ns(&explore->playback);
-    const struct kept_picture kept = explore_describe_picture(model);
+    const struct kept_picture kept = capture_picture_for_sandbox(model);
     explore_suspend(model);
     explore->host->open_sandbox(model, explore->experiment->path, script);
     free(script);

@@ -18,8 +18,8 @@ struct explore *explore_of(const struct model *model)
 
 /* --- The rows --------------------------------------------------------------------------------- */
 
-static int add_value_plans(struct experiment_plan *plans, const struct explore *explore,
-                           int control, uint32_t values)
+static int add_plan_for_each_value(struct experiment_plan *plans, const struct explore *explore,
+                                   int control, uint32_t values)
 {
     int count = 0;
     for (int i = 0; i < explore->experiment->controls[control].value_count; i++) {
@@ -38,18 +38,19 @@ void explore_request_rows(struct explore *explore)
     int tab = explore->is_preview ? EXPERIMENT_NONE : explore->position.tab, count = 1;
     /* A stop's sentence may quote the rows of its setting, whichever tab is selected. */
     if (tab != EXPERIMENT_NONE && stop && stop->tab != EXPERIMENT_NONE)
-        count += add_value_plans(plans + count, explore, stop->tab, stop->shown.values[stop->tab]);
+        count += add_plan_for_each_value(plans + count, explore, stop->tab,
+                                         stop->shown.values[stop->tab]);
     /* The rows that a tour has not reached yet keep the picture's scale steady. */
     if (tab != EXPERIMENT_NONE)
-        count +=
-            add_value_plans(plans + count, explore, tab, ~(uint32_t)explore->hidden.values[tab]);
+        count += add_plan_for_each_value(plans + count, explore, tab,
+                                         ~(uint32_t)explore->hidden.values[tab]);
     bool needs_rows = !explore->is_preview || explore_get_picture(explore)->has_time_axis;
     explore_rows_request(&explore->rows, explore->experiment, plans, needs_rows ? count : 0);
 }
 
 /* --- The live run ----------------------------------------------------------------------------- */
 
-static struct playback_course get_course(const struct explore *explore)
+static struct playback_course get_playback_course(const struct explore *explore)
 {
     const struct experiment *experiment = explore->experiment;
     const struct experiment_plan *plan = &explore->position.plan;
@@ -76,7 +77,7 @@ static struct playback_course get_course(const struct explore *explore)
 }
 
 /* A tab may change the picture without a replay, so all the pictures' needs are recorded. */
-static unsigned get_records(const struct explore *explore)
+static unsigned get_picture_record_flags(const struct explore *explore)
 {
     unsigned records = explore->tour ? picture_named(explore->tour->view)->records : 0;
     for (int i = 0; i < explore->experiment->view_count; i++)
@@ -92,7 +93,7 @@ static void replay_plan(struct explore *explore, uint64_t clock_ns)
     bool is_clip = explore_get_picture(explore)->has_time_axis;
     bool skips_warm_up = !is_clip && !plan->fault_count && !clock_ns;
     explore->plays_on = false;
-    playback_restart(&explore->playback, experiment, plan, get_records(explore),
+    playback_restart(&explore->playback, experiment, plan, get_picture_record_flags(explore),
                      skips_warm_up ? experiment->warm_up_ns : 0);
     if (!is_clip)
         playback_sweep(&explore->playback, plan->fault_count
@@ -101,7 +102,7 @@ static void replay_plan(struct explore *explore, uint64_t clock_ns)
 }
 
 /* Whether the plan only adds faults that the live run has not passed yet. */
-static bool continues_run(const struct explore *explore, const struct experiment_plan *plan)
+static bool can_continue_live_run(const struct explore *explore, const struct experiment_plan *plan)
 {
     const struct playback *playback = &explore->playback;
     struct experiment_plan earlier = *plan;
@@ -115,7 +116,7 @@ static bool continues_run(const struct explore *explore, const struct experiment
 
 /* --- Moving ----------------------------------------------------------------------------------- */
 
-static void keep_tab_visible(struct explore *explore)
+static void ensure_visible_tab_selected(struct explore *explore)
 {
     int tabs[EXPERIMENT_CONTROLS], count = explore_list_tabs(explore, tabs);
     for (int i = 0; i < count; i++)
@@ -130,7 +131,7 @@ static void set_stepper_position(struct model *model, const struct explore_posit
     bool enters_stop = position->stop != explore->position.stop ||
                        (!explore_get_stop(explore) && position->stop != EXPERIMENT_NONE);
     explore->position = *position;
-    keep_tab_visible(explore);
+    ensure_visible_tab_selected(explore);
     stepper_follow_position(explore, enters_stop);
     model->redraw = true;
 }
@@ -151,7 +152,7 @@ static void set_picture_position(struct model *model, const struct explore_posit
     const struct experiment_plan *plan = &explore->position.plan;
     assert(plan_is_complete(explore->experiment, &position->plan));
     explore->position = *position;
-    keep_tab_visible(explore);
+    ensure_visible_tab_selected(explore);
     explore_request_rows(explore);
     model->redraw = true;
     if (plan_equals(explore->experiment, plan, &playback->plan) &&
@@ -159,7 +160,7 @@ static void set_picture_position(struct model *model, const struct explore_posit
         return;
     explore->previous_span_ns = span_ns;
     explore->selected = 0;
-    if (continues_run(explore, plan)) {
+    if (can_continue_live_run(explore, plan)) {
         uint64_t fault_ns = plan->faults[playback->plan.fault_count].time_ns;
         explore->plays_on = false;
         playback_continue(playback, plan);
@@ -178,7 +179,7 @@ static void set_position(struct model *model, const struct explore_position *pos
         set_picture_position(model, position, clock_ns);
 }
 
-static struct explore_position get_stop_position(const struct explore *explore, int stop)
+static struct explore_position get_tour_stop_position(const struct explore *explore, int stop)
 {
     assert(explore->tour && stop >= 0 && stop < explore->tour->stop_count);
     return (struct explore_position){.plan = explore->tour->stops[stop].plan,
@@ -186,8 +187,9 @@ static struct explore_position get_stop_position(const struct explore *explore, 
                                      .stop = stop};
 }
 
-static void remember_position(struct explore *explore)
+static void push_undo_position(struct explore *explore)
 {
+    assert(explore->undo_count >= 0 && explore->undo_count <= EXPLORE_UNDO_DEPTH);
     if (explore->undo_count == EXPLORE_UNDO_DEPTH)
         memmove(explore->undo, explore->undo + 1,
                 (size_t)--explore->undo_count * sizeof *explore->undo);
@@ -202,9 +204,9 @@ void explore_move(struct model *model, const struct explore_position *position)
     if (explore_is_touring(explore) && next.stop == explore->position.stop &&
         !plan_equals(explore->experiment, &next.plan, &explore->tour->stops[next.stop].plan) &&
         plan_equals(explore->experiment, &next.plan, &explore->tour->stops[next.stop + 1].plan))
-        next = get_stop_position(explore, next.stop + 1);
+        next = get_tour_stop_position(explore, next.stop + 1);
     bool drops_faults = explore->position.plan.fault_count && !next.plan.fault_count;
-    remember_position(explore);
+    push_undo_position(explore);
     set_position(model, &next, drops_faults ? 0 : playback_get_clock_ns(&explore->playback));
 }
 
@@ -212,6 +214,7 @@ void explore_choose_value(struct model *model, int value)
 {
     struct explore_position next = explore_of(model)->position;
     assert(next.tab != EXPERIMENT_NONE);
+    assert(value >= 0 && value < explore_of(model)->experiment->controls[next.tab].value_count);
     next.plan.values[next.tab] = (uint8_t)value;
     explore_move(model, &next);
 }
@@ -219,6 +222,7 @@ void explore_choose_value(struct model *model, int value)
 void explore_select_tab(struct model *model, int tab)
 {
     struct explore_position next = explore_of(model)->position;
+    assert(tab >= 0 && tab < explore_of(model)->experiment->control_count);
     next.tab = tab;
     set_position(model, &next, playback_get_clock_ns(&explore_of(model)->playback));
 }
@@ -269,7 +273,7 @@ void explore_undo(struct model *model)
 
 void explore_go_to_stop(struct model *model, int stop)
 {
-    const struct explore_position position = get_stop_position(explore_of(model), stop);
+    const struct explore_position position = get_tour_stop_position(explore_of(model), stop);
     explore_move(model, &position);
 }
 
@@ -277,14 +281,15 @@ void explore_toggle_playback(struct model *model)
 {
     struct explore *explore = explore_of(model);
     struct playback *playback = &explore->playback;
-    uint64_t stop_ns = get_course(explore).stop_ns, clock_ns = playback_get_clock_ns(playback);
+    uint64_t stop_ns = get_playback_course(explore).stop_ns,
+             clock_ns = playback_get_clock_ns(playback);
     if (playback->is_playing) {
         playback->is_playing = false;
         playback->frame_is_due = true;
         return;
     }
     explore->plays_on |= playback->shows_worst || clock_ns >= stop_ns;
-    if (clock_ns >= get_course(explore).stop_ns || playback->run.result.error.id)
+    if (clock_ns >= get_playback_course(explore).stop_ns || playback->run.result.error.id)
         replay_plan(explore, 0);
     else
         playback_continue(playback, &explore->position.plan);
@@ -318,8 +323,8 @@ void explore_open(struct model *model, struct experiment *experiment,
     if (options->position)
         explore->position = *options->position;
     else if (options->tour && options->starts_tour)
-        explore->position = get_stop_position(explore, 0);
-    keep_tab_visible(explore);
+        explore->position = get_tour_stop_position(explore, 0);
+    ensure_visible_tab_selected(explore);
     model->redraw = true;
     if (experiment_is_stepper(experiment)) {
         stepper_follow_position(explore, true);
@@ -372,7 +377,7 @@ bool explore_is_computing(const struct explore *explore)
 
 /* --- The clock -------------------------------------------------------------------------------- */
 
-static bool wants_frames(const struct model *model)
+static bool needs_animation_frames(const struct model *model)
 {
     const struct explore *explore = explore_of(model);
     if (stepper_is_open(model))
@@ -382,7 +387,7 @@ static bool wants_frames(const struct model *model)
             playback_is_behind(&explore->playback) || explore_rows_are_busy(&explore->rows));
 }
 
-static void pass_wall_time(struct model *model, uint64_t elapsed_ns)
+static void advance_explore_clock(struct model *model, uint64_t elapsed_ns)
 {
     struct explore *explore = explore_of(model);
     /* The menu lists the faults that can happen now, so its rows would move under a finger. */
@@ -392,12 +397,12 @@ static void pass_wall_time(struct model *model, uint64_t elapsed_ns)
         model->redraw |= stepper_pass_time(explore, elapsed_ns);
         return;
     }
-    const struct playback_course course = get_course(explore);
+    const struct playback_course course = get_playback_course(explore);
     model->redraw |= playback_pass_time(&explore->playback, &course, elapsed_ns);
 }
 
 /* The picture and the table take turns, so that a heavy run of one does not stall the other. */
-static bool do_slice_of_work(struct model *model)
+static bool run_simulation_slice(struct model *model)
 {
     struct explore *explore = explore_of(model);
     if (!explore_is_shown(model))
@@ -410,7 +415,7 @@ static bool do_slice_of_work(struct model *model)
     if (explore->rows_had_turn) {
         model->redraw = true;
     } else {
-        const struct playback_course course = get_course(explore);
+        const struct playback_course course = get_playback_course(explore);
         model->redraw |= playback_work(&explore->playback, &course);
     }
     return explore->rows_had_turn || playback_is_behind(&explore->playback) ||
@@ -420,6 +425,6 @@ static bool do_slice_of_work(struct model *model)
 const struct listener explore_listener = {.left = explore_close,
                                           .released = explore_close,
                                           .closed = close_unless_suspended,
-                                          .moves = wants_frames,
-                                          .time = pass_wall_time,
-                                          .work = do_slice_of_work};
+                                          .moves = needs_animation_frames,
+                                          .time = advance_explore_clock,
+                                          .work = run_simulation_slice};

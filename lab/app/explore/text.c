@@ -61,7 +61,7 @@ void explore_append_skipped(struct text *to, const struct experiment *experiment
 
 /* Returns "로" or "으로" for a word that ends in Hangul. For any other word it depends on how the
  * word is pronounced, so the result is NULL. */
-static const char *find_particle(const char *word)
+static const char *find_korean_particle(const char *word)
 {
     size_t bytes = strlen(word);
     const unsigned char *last = (const unsigned char *)word + (bytes < 3 ? 0 : bytes - 3);
@@ -80,8 +80,8 @@ static void append_replay_label(struct text *to, const struct explore *explore, 
     char label[256] = "";
     explore_append_value_label(&TEXT(label), explore->experiment, &explore->position.plan,
                                explore->position.tab, value, language);
-    if (language == LANGUAGE_KO && find_particle(label))
-        text_printf(to, "%s%s 다시 실행", label, find_particle(label));
+    if (language == LANGUAGE_KO && find_korean_particle(label))
+        text_printf(to, "%s%s 다시 실행", label, find_korean_particle(label));
     else
         text_printf(to, tr(language, "Replay with %s", "다시 실행: %s"), label);
 }
@@ -187,8 +187,8 @@ static bool headline_matches(const struct explore *explore, const struct explore
 }
 
 /* Without a `headline` line that matches, the caption is the selected row's first figure. */
-static void describe_run(struct explore_caption *caption, struct caption_source source,
-                         const struct explore_row *row)
+static void build_result_caption(struct explore_caption *caption, struct caption_source source,
+                                 const struct explore_row *row)
 {
     const struct explore *explore = source.explore;
     const struct experiment *experiment = explore->experiment;
@@ -214,8 +214,8 @@ static void describe_run(struct explore_caption *caption, struct caption_source 
 }
 
 /* While the tour plays on to its next fault, the previous stop's words are still true. */
-static const struct experiment_stop *find_stop_before_fault(const struct explore *explore,
-                                                            const struct experiment_stop *stop)
+static const struct experiment_stop *find_tour_stop_before_fault(const struct explore *explore,
+                                                                 const struct experiment_stop *stop)
 {
     if (!stop || stop == explore->tour->stops)
         return NULL;
@@ -244,16 +244,16 @@ void explore_make_caption(struct explore_caption *caption, const struct explore 
                                 language);
         return;
     }
-    stop = is_early ? find_stop_before_fault(explore, stop) : stop;
+    stop = is_early ? find_tour_stop_before_fault(explore, stop) : stop;
     if (stop &&
         fill_caption(caption,
                      (struct caption_source){explore, &stop->plan, stop->tab, language, false},
                      &stop->text))
         return;
     if (!stop && !is_early && explore_row_has_figures(row)) {
-        describe_run(caption,
-                     (struct caption_source){explore, &row->plan, EXPERIMENT_NONE, language, false},
-                     row);
+        build_result_caption(
+            caption, (struct caption_source){explore, &row->plan, EXPERIMENT_NONE, language, false},
+            row);
         return;
     }
     caption->is_pending = true;

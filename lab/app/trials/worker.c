@@ -6,8 +6,10 @@
 #include "lab/app/clock/task.h"
 #include "lab/base/files/program.h"
 
-static struct status_history *get_history(struct trial_worker *worker, uint32_t variant)
+static struct status_history *get_variant_status_history(struct trial_worker *worker,
+                                                         uint32_t variant)
 {
+    assert(variant < VARIANTS_MAX);
     struct recorder *recorder = worker->recorders[variant];
     return recorder ? &recorder->live.look.tracks.status : &worker->histories[variant];
 }
@@ -35,7 +37,7 @@ void trial_worker_stop_recording(struct trial_worker *worker, uint32_t variant)
 {
     if (!worker->recorders[variant])
         return;
-    status_history_copy(&worker->histories[variant], get_history(worker, variant));
+    status_history_copy(&worker->histories[variant], get_variant_status_history(worker, variant));
     recorder_close(worker->recorders[variant]);
     worker->recorders[variant] = NULL;
     worker->recordings[variant].frozen = true;
@@ -43,7 +45,7 @@ void trial_worker_stop_recording(struct trial_worker *worker, uint32_t variant)
 
 bool trial_worker_is_at_worst(struct trial_worker *worker, uint32_t variant, uint64_t from_ns)
 {
-    return status_worst_moment(get_history(worker, variant), from_ns) ==
+    return status_worst_moment(get_variant_status_history(worker, variant), from_ns) ==
            session_variant(worker->session, variant)->world->now_ns;
 }
 
@@ -52,7 +54,7 @@ void trial_worker_take_sample(struct trial_worker *worker)
     trial_worker_start_recording(worker);
     for (uint32_t i = 0; worker->recordings && i < session_variants(worker->session); i++) {
         struct world *world = session_variant(worker->session, i)->world;
-        struct status_history *history = get_history(worker, i);
+        struct status_history *history = get_variant_status_history(worker, i);
         if (worker->recorders[i])
             recorder_sample(worker->recorders[i], world);
         else
@@ -66,13 +68,14 @@ void trial_worker_take_sample(struct trial_worker *worker)
         worker->on_sample(worker->owner);
 }
 
-static void handle_sample(void *worker, struct session *session)
+static void take_periodic_sample(void *worker, struct session *session)
 {
     (void)session;
     trial_worker_take_sample(worker);
 }
 
-static void handle_record(void *user, int variant, struct world *world, const struct record *record)
+static void forward_trace_record(void *user, int variant, struct world *world,
+                                 const struct record *record)
 {
     struct trial_worker *worker = user;
     struct recorder *recorder = worker->recorders[variant < 0 ? 0 : variant];
@@ -82,8 +85,8 @@ static void handle_record(void *user, int variant, struct world *world, const st
         worker->on_record(worker->owner, record);
 }
 
-static void handle_skipped_command(void *user, const struct command *command,
-                                   const struct error *error)
+static void store_skipped_command_error(void *user, const struct command *command,
+                                        const struct error *error)
 {
     struct trial_worker *worker = user;
     (void)command;
@@ -93,11 +96,12 @@ static void handle_skipped_command(void *user, const struct command *command,
 struct session_options trial_worker_make_options(struct trial_worker *worker)
 {
     bool needs_records = worker->recordings || worker->on_record;
-    return (struct session_options){.sample_ns = LOOK_SAMPLE_NS,
-                                    .output = {.user = worker,
-                                               .sample = handle_sample,
-                                               .record = needs_records ? handle_record : NULL,
-                                               .passed_over = handle_skipped_command}};
+    return (struct session_options){
+        .sample_ns = LOOK_SAMPLE_NS,
+        .output = {.user = worker,
+                   .sample = take_periodic_sample,
+                   .record = needs_records ? forward_trace_record : NULL,
+                   .passed_over = store_skipped_command_error}};
 }
 
 void trial_worker_close(struct trial_worker *worker)

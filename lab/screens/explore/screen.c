@@ -89,7 +89,7 @@ bool explore_address_open(struct model *model, const struct address *address)
                                   .compared = address->compare[0] ? address->compare : NULL});
 }
 
-static void open_built_in(struct model *model, uint64_t index)
+static void open_built_in_experiment(struct model *model, uint64_t index)
 {
     char names[EXPERIMENTS_BUILT_IN_MAX][NAME_BYTES];
     if (index < (uint64_t)experiment_list_built_in(names))
@@ -129,7 +129,7 @@ const struct screen experiment_screen = {.name = "experiment",
                                          .row_clicked = explore_click_row,
                                          .item_clicked = explore_click_item,
                                          .list_menu = explore_list_menu,
-                                         .open = open_built_in,
+                                         .open = open_built_in_experiment,
                                          .listener = &explore_listener,
                                          .lines = run_plain_experiment,
                                          .describe = explore_describe};

@@ -57,11 +57,14 @@ void race_record_event(void *user, const struct world *world, const struct reque
 void race_finish_step(struct race_run *run, int index)
 {
     assert(run->finished_count < run->move_count);
+    assert(index >= 0 && index < run->move_count);
+    assert(run->steps[index].status != ORDER_STEP_UNDER_WAY);
     run->steps[index].ended_at = run->move_count - 1;
     run->finished[run->finished_count++] = (uint8_t)index;
 }
 
-static bool is_run_of_side(const struct race_run *run, int index, const struct held_run *held)
+static bool is_held_run_of_request(const struct race_run *run, int index,
+                                   const struct held_run *held)
 {
     const struct race_request *request = &run->race->requests[index];
     const struct race_side *side = &run->sides[index];
@@ -76,9 +79,10 @@ static bool is_run_of_side(const struct race_run *run, int index, const struct h
 }
 
 /* A client's request is sent by its first move, which then runs its first line. */
-static void attach_side(struct race_run *run, int index, struct held_run *held)
+static void attach_held_run_to_request(struct race_run *run, int index, struct held_run *held)
 {
     struct world *world = race_get_world(run);
+    assert(!run->sides[index].run.origin.run);
     if (run->race->requests[index].is_retry && run->sides[0].run.origin.request) {
         held->origin.request = run->sides[0].run.origin.request;
         hold_make_retry(world, held, held->origin.request);
@@ -98,15 +102,15 @@ static bool has_client_failed(const struct race_run *run, uint32_t client)
     return session_figure(run->session, metric, &failed) && failed.number > 0;
 }
 
-static enum side_state find_side_state(struct race_run *run, int index)
+static enum side_state find_request_state(struct race_run *run, int index)
 {
     struct race_side *side = &run->sides[index];
     uint32_t client = run->race->requests[index].client;
     for (struct held_run held = {0}; hold_next_run(race_get_world(run), &held);) {
-        if (!is_run_of_side(run, index, &held))
+        if (!is_held_run_of_request(run, index, &held))
             continue;
         if (!side->run.origin.run)
-            attach_side(run, index, &held);
+            attach_held_run_to_request(run, index, &held);
         side->run = held;
         return held.state == HOLD_READY  ? SIDE_READY
                : held.state == HOLD_BUSY ? SIDE_BUSY
@@ -119,12 +123,12 @@ static enum side_state find_side_state(struct race_run *run, int index)
     return session_now(run->session) < side->sent_ns + ARRIVAL_NS ? SIDE_BUSY : SIDE_BLOCKED;
 }
 
-static void update_side(struct race_run *run, int index)
+static void update_request_state(struct race_run *run, int index)
 {
     struct race_side *side = &run->sides[index];
     if (side->state == SIDE_UNSENT || side->state == SIDE_ENDED)
         return;
-    side->state = find_side_state(run, index);
+    side->state = find_request_state(run, index);
     if (side->step < 0 || (side->state != SIDE_READY && side->state != SIDE_ENDED))
         return;
     struct order_step *step = &run->steps[side->step];
@@ -136,7 +140,7 @@ static void update_side(struct race_run *run, int index)
 
 /* --- The clock -------------------------------------------------------------------------------- */
 
-static bool advance_race(struct race_run *run, uint64_t time_ns)
+static bool advance_race_clock(struct race_run *run, uint64_t time_ns)
 {
     if (run->outcome == ORDER_ERROR)
         return false;
@@ -147,7 +151,7 @@ static bool advance_race(struct race_run *run, uint64_t time_ns)
         return false;
     }
     for (int i = 0; i < RACE_SIDES; i++)
-        update_side(run, i);
+        update_request_state(run, i);
     return true;
 }
 
@@ -159,10 +163,10 @@ static uint64_t get_next_tick_ns(const struct race_run *run, uint64_t start_ns)
 
 void race_pass_time(struct race_run *run, uint64_t time_ns)
 {
-    advance_race(run, time_ns);
+    advance_race_clock(run, time_ns);
 }
 
-static bool is_any_side_busy(const struct race_run *run)
+static bool is_any_request_busy(const struct race_run *run)
 {
     return run->sides[0].state == SIDE_BUSY || run->sides[1].state == SIDE_BUSY;
 }
@@ -172,12 +176,12 @@ void race_wait_for_rest(struct race_run *run)
 {
     const uint64_t start_ns = session_now(run->session);
     do {
-        while (is_any_side_busy(run) && session_now(run->session) < start_ns + BUSY_MAX_NS &&
-               advance_race(run, get_next_tick_ns(run, start_ns)))
+        while (is_any_request_busy(run) && session_now(run->session) < start_ns + BUSY_MAX_NS &&
+               advance_race_clock(run, get_next_tick_ns(run, start_ns)))
             continue;
-    } while (advance_race(run, QUIET_NS +
-                                   min_u64(session_now(run->session) - start_ns, 10 * QUIET_NS)) &&
-             is_any_side_busy(run) && session_now(run->session) < start_ns + BUSY_MAX_NS);
+    } while (advance_race_clock(
+                 run, QUIET_NS + min_u64(session_now(run->session) - start_ns, 10 * QUIET_NS)) &&
+             is_any_request_busy(run) && session_now(run->session) < start_ns + BUSY_MAX_NS);
 }
 
 bool race_wait_for_change(struct race_run *run, uint64_t max_ns)
@@ -185,7 +189,7 @@ bool race_wait_for_change(struct race_run *run, uint64_t max_ns)
     const uint64_t start_ns = session_now(run->session);
     const enum side_state a = run->sides[0].state, b = run->sides[1].state;
     while (session_now(run->session) < start_ns + max_ns &&
-           advance_race(run, get_next_tick_ns(run, start_ns)))
+           advance_race_clock(run, get_next_tick_ns(run, start_ns)))
         if (run->sides[0].state != a || run->sides[1].state != b) {
             race_wait_for_rest(run);
             return true;

@@ -26,6 +26,7 @@ struct order_search {
 static bool add_signature(uint64_t *slots, uint32_t slot_count, uint64_t signature)
 {
     uint32_t slot = (uint32_t)(signature >> 32) % slot_count;
+    assert(signature != 0);
     while (slots[slot] && slots[slot] != signature)
         slot = (slot + 1) % slot_count;
     bool is_new = !slots[slot];
@@ -33,7 +34,7 @@ static bool add_signature(uint64_t *slots, uint32_t slot_count, uint64_t signatu
     return is_new;
 }
 
-static void grow_search(struct order_search *search)
+static void grow_search_capacity(struct order_search *search)
 {
     uint32_t capacity = search->capacity ? 2 * search->capacity : FIRST_CAPACITY;
     uint64_t *slots = xcalloc(2 * (size_t)capacity, sizeof *slots);
@@ -46,14 +47,14 @@ static void grow_search(struct order_search *search)
     search->capacity = capacity;
 }
 
-static void queue_prefix(struct order_search *search, const char *order, char move)
+static void queue_order_prefix(struct order_search *search, const char *order, char move)
 {
     if (search->prefix_count == search->limit) {
         search->has_gaps = true;
         return;
     }
     if (search->prefix_count == search->capacity)
-        grow_search(search);
+        grow_search_capacity(search);
     text_printf(&TEXT_CLEARED(search->prefixes[search->prefix_count]), "%s%s", order,
                 (const char[]){move, 0});
     search->prefix_count++;
@@ -65,7 +66,7 @@ struct order_search *order_search_open(const struct race *race, uint32_t limit)
     assert(limit > 0);
     search->race = race;
     search->limit = limit;
-    queue_prefix(search, "", 0);
+    queue_order_prefix(search, "", 0);
     return search;
 }
 
@@ -89,12 +90,12 @@ static void play_default_moves(struct order_search *search)
             move = 'b';
         for (const char *other = letters; *other; other++)
             if (*other != move)
-                queue_prefix(search, run->order, *other);
+                queue_order_prefix(search, run->order, *other);
         race_play_move(run, move);
     }
 }
 
-static int count_switches(const char *order)
+static int count_request_switches(const char *order)
 {
     int count = 0;
     for (; order[0] && order[1]; order++)
@@ -102,15 +103,15 @@ static int count_switches(const char *order)
     return count;
 }
 
-static void keep_shortest(char shortest[ORDER_BYTES], const char *order)
+static void keep_order_if_shortest(char shortest[ORDER_BYTES], const char *order)
 {
     size_t length = strlen(order), best = strlen(shortest);
     if (!best || length < best ||
-        (length == best && count_switches(order) < count_switches(shortest)))
+        (length == best && count_request_switches(order) < count_request_switches(shortest)))
         memcpy(shortest, order, length + 1);
 }
 
-static void count_order(struct order_search *search)
+static void count_order_outcome(struct order_search *search)
 {
     const struct race_run *run = &search->run;
     struct order_counts *counts = &search->counts;
@@ -120,9 +121,11 @@ static void count_order(struct order_search *search)
     if (run->outcome == ORDER_ERROR || run->outcome == ORDER_TOO_LONG)
         return;
     if (run->outcome != ORDER_SAFE)
-        keep_shortest(run->outcome == ORDER_BROKEN ? counts->shortest_broken
-                                                   : counts->shortest_deadlock,
-                      run->order);
+        keep_order_if_shortest(run->outcome == ORDER_BROKEN ? counts->shortest_broken
+                                                            : counts->shortest_deadlock,
+                               run->order);
+    /* Each played order adds at most one signature, so the set always has a free slot. */
+    assert(counts->orders < search->capacity);
     if (!add_signature(search->signatures, 2 * search->capacity, race_hash_order(run) | 1))
         return;
     counts->orders++;
@@ -141,7 +144,7 @@ const struct race_run *order_search_play_next(struct order_search *search)
          *move && search->run.outcome == ORDER_UNFINISHED; move++)
         race_play_move(&search->run, *move);
     play_default_moves(search);
-    count_order(search);
+    count_order_outcome(search);
     return &search->run;
 }
 

@@ -31,7 +31,7 @@ static void fail_run(struct race_run *run, const struct error *error, uint32_t l
 
 /* --- What is possible ------------------------------------------------------------------------- */
 
-static bool can_run_line(const struct race_run *run, int side)
+static bool can_run_next_line(const struct race_run *run, int side)
 {
     enum side_state state = run->sides[side].state;
     return state == SIDE_READY || (state == SIDE_UNSENT && (!run->race->requests[side].is_retry ||
@@ -52,7 +52,7 @@ void race_list_moves(const struct race_run *run, char letters[RACE_CHOICES + 1])
 {
     int count = 0;
     for (int side = 0; run->outcome == ORDER_UNFINISHED && side < RACE_SIDES; side++)
-        if (can_run_line(run, side))
+        if (can_run_next_line(run, side))
             letters[count++] = (char)('a' + side);
     for (int i = 0; run->outcome == ORDER_UNFINISHED && i < run->race->move_count; i++)
         if (can_make_move(run, &run->race->moves[i]))
@@ -69,7 +69,7 @@ bool race_allows_move(const struct race_run *run, char letter)
 
 /* --- The outcome ------------------------------------------------------------------------------ */
 
-static bool is_any_side_waiting(const struct race_run *run)
+static bool is_any_request_waiting(const struct race_run *run)
 {
     return run->sides[0].step >= 0 || run->sides[1].step >= 0;
 }
@@ -93,10 +93,11 @@ static void check_invariants(struct race_run *run)
 
 /* A request that a deadlock has ended leaves its work undone, which may break an invariant too. If
  * the request went on instead, a broken invariant is the worse news. */
-static void judge_order(struct race_run *run)
+static void decide_order_outcome(struct race_run *run)
 {
+    assert(run->outcome == ORDER_UNFINISHED);
     struct world *world = race_get_world(run);
-    bool is_fatal = is_any_side_waiting(run);
+    bool is_fatal = is_any_request_waiting(run);
     for (int i = 0; i < RACE_SIDES; i++)
         is_fatal |= name_lookup(world, run->sides[i].outcome) == NAME_DEADLOCK;
     const struct race_side sides[RACE_SIDES] = {run->sides[0], run->sides[1]};
@@ -117,13 +118,13 @@ static void judge_order(struct race_run *run)
 
 static bool has_line_to_run(const struct race_run *run)
 {
-    return can_run_line(run, 0) || can_run_line(run, 1);
+    return can_run_next_line(run, 0) || can_run_next_line(run, 1);
 }
 
 /* Letting the time pass is then the learner's move, because it shows what the wait is for. */
-static bool offers_wait(const struct race_run *run)
+static bool has_wait_move_available(const struct race_run *run)
 {
-    for (int i = 0; is_any_side_waiting(run) && i < run->race->move_count; i++)
+    for (int i = 0; is_any_request_waiting(run) && i < run->race->move_count; i++)
         if (run->race->moves[i].wait_ns && can_make_move(run, &run->race->moves[i]))
             return true;
     return false;
@@ -131,21 +132,21 @@ static bool offers_wait(const struct race_run *run)
 
 /* Only time can end a wait for which nobody has a line left: a deadlock check, a timeout, a lease,
  * or the start of a consumer. */
-static void wait_until_playable(struct race_run *run)
+static void wait_until_move_possible(struct race_run *run)
 {
-    while (!has_line_to_run(run) && !offers_wait(run)) {
+    while (!has_line_to_run(run) && !has_wait_move_available(run)) {
         bool is_expected =
             run->sides[0].state == SIDE_ARRIVING || run->sides[1].state == SIDE_ARRIVING;
-        uint64_t max_ns = is_any_side_waiting(run) ? STUCK_NS
-                          : is_expected            ? run->race->settle_ns
-                                                   : 0;
+        uint64_t max_ns = is_any_request_waiting(run) ? STUCK_NS
+                          : is_expected               ? run->race->settle_ns
+                                                      : 0;
         if (!race_wait_for_change(run, max_ns))
             return;
     }
 }
 
 /* The line of the move comes first, so that the lines that it has released follow it. */
-static void note_finished_steps(struct race_run *run, const int pending[RACE_SIDES], int mover)
+static void record_finished_steps(struct race_run *run, const int pending[RACE_SIDES], int mover)
 {
     for (int i = 0; i < RACE_SIDES; i++) {
         int side = mover == 1 ? !i : i;
@@ -162,12 +163,12 @@ static void finish_move(struct race_run *run, int mover, uint64_t wait_ns)
     race_wait_for_rest(run);
     if (mover != RACE_NO_SIDE && run->sides[mover].step >= 0)
         run->steps[run->sides[mover].step].has_waited = true;
-    wait_until_playable(run);
-    note_finished_steps(run, pending, mover);
+    wait_until_move_possible(run);
+    record_finished_steps(run, pending, mover);
     if (run->outcome != ORDER_UNFINISHED)
         return;
-    if (!has_line_to_run(run) && !offers_wait(run))
-        judge_order(run);
+    if (!has_line_to_run(run) && !has_wait_move_available(run))
+        decide_order_outcome(run);
     else if (run->move_count == ORDER_MAX_MOVES)
         run->outcome = ORDER_TOO_LONG;
 }
@@ -200,11 +201,13 @@ void race_run_close(struct race_run *run)
     run->session = NULL;
 }
 
-static void start_line(struct race_run *run, int index, struct order_step *step)
+static void start_request_line(struct race_run *run, int index, struct order_step *step)
 {
     struct race_side *side = &run->sides[index];
     char line[COMMAND_BYTES] = "";
     struct error error;
+    assert(side->state == SIDE_READY || side->state == SIDE_UNSENT);
+    assert(side->step < 0);
     step->line = side->run.origin.line;
     step->iteration = side->run.origin.iteration;
     step->in_handler = side->run.in_handler;
@@ -240,6 +243,7 @@ void race_play_move(struct race_run *run, char letter)
     const struct race_move *move = race_find_move(run->race, letter);
     int side = race_get_side(letter);
     assert(race_allows_move(run, letter));
+    assert(run->move_count < ORDER_MAX_MOVES);
     struct order_step *step = &run->steps[run->move_count];
     *step =
         (struct order_step){.side = side, .status = move ? ORDER_STEP_DONE : ORDER_STEP_UNDER_WAY};
@@ -248,7 +252,7 @@ void race_play_move(struct race_run *run, char letter)
         race_finish_step(run, run->move_count - 1);
         run_move_commands(run, move);
     } else {
-        start_line(run, side, step);
+        start_request_line(run, side, step);
     }
     finish_move(run, side, move ? move->wait_ns : 0);
 }

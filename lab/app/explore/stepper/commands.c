@@ -67,7 +67,8 @@ static void append_expression(const struct command_printer *printer,
 /* --- SQL -------------------------------------------------------------------------------------- */
 
 /* A table's only row needs no key, which keeps the lines of a lesson short. */
-static void append_where(const struct command_printer *printer, const struct route_step *step)
+static void append_where_clause(const struct command_printer *printer,
+                                const struct route_step *step)
 {
     bool is_only_row = step->key.type == TERM_NUMBER && step->key.number == 1 &&
                        listing_has_one_row(printer->world, step->target);
@@ -83,8 +84,8 @@ static void append_where(const struct command_printer *printer, const struct rou
     }
 }
 
-static void append_select(const struct command_printer *printer, const struct route_step *step,
-                          const char *table)
+static void append_select_statement(const struct command_printer *printer,
+                                    const struct route_step *step, const char *table)
 {
     text_printf(printer->to, "SELECT %s FROM %s",
                 step->flags & STEP_COUNT_ROWS ? "COUNT(*)"
@@ -92,7 +93,7 @@ static void append_select(const struct command_printer *printer, const struct ro
                                               : printer->column,
                 table);
     if (!step->limit)
-        append_where(printer, step);
+        append_where_clause(printer, step);
     else
         text_printf(printer->to, " LIMIT %u", step->limit);
     if (step->limit && step->key.type != TERM_ABSENT) {
@@ -106,12 +107,12 @@ static void append_select(const struct command_printer *printer, const struct ro
     text_add(printer->to, step->flags & STEP_SKIP_LOCKED ? " SKIP LOCKED" : "");
 }
 
-static void append_statement(struct command_printer printer, const struct route_step *step)
+static void append_sql_statement(struct command_printer printer, const struct route_step *step)
 {
     const char *table = name_text(printer.world, step->name);
     printer.column = listing_get_column(printer.experiment, table);
     if (step->type == STEP_SELECT) {
-        append_select(&printer, step, table);
+        append_select_statement(&printer, step, table);
     } else if (step->type == STEP_INSERT) {
         text_printf(printer.to, "INSERT INTO %s VALUES (%s", table,
                     step->key.type == TERM_ABSENT ? "DEFAULT" : "");
@@ -125,14 +126,14 @@ static void append_statement(struct command_printer printer, const struct route_
     } else if (step->type == STEP_UPDATE) {
         text_printf(printer.to, "UPDATE %s SET %s = ", table, printer.column);
         append_expression(&printer, &step->value);
-        append_where(&printer, step);
+        append_where_clause(&printer, step);
     } else {
         text_printf(printer.to, "DELETE FROM %s", table);
-        append_where(&printer, step);
+        append_where_clause(&printer, step);
     }
 }
 
-static void append_begin(struct text *to, const struct route_step *step)
+static void append_begin_statement(struct text *to, const struct route_step *step)
 {
     static const char *const levels[] = {[ROUTE_READ_COMMITTED] = "READ COMMITTED",
                                          [ROUTE_REPEATABLE_READ] = "REPEATABLE READ",
@@ -146,8 +147,8 @@ static void append_begin(struct text *to, const struct route_step *step)
 
 /* --- Redis, locks and messages ---------------------------------------------------------------- */
 
-static void append_item(const struct command_printer *printer, const char *before,
-                        const struct route_step *step)
+static void append_key_name(const struct command_printer *printer, const char *before,
+                            const struct route_step *step)
 {
     text_printf(printer->to, "%s%s", before, name_text(printer->world, step->name));
     if (step->key.type == TERM_ABSENT)
@@ -156,7 +157,7 @@ static void append_item(const struct command_printer *printer, const char *befor
     append_term(printer, &step->key);
 }
 
-static void append_expiry(struct text *to, uint64_t ttl_ns)
+static void append_expiry_option(struct text *to, uint64_t ttl_ns)
 {
     if (ttl_ns && ttl_ns % SECOND_NS == 0)
         text_printf(to, " EX %" PRIu64, (uint64_t)(ttl_ns / SECOND_NS));
@@ -168,27 +169,27 @@ static void append_redis_command(const struct command_printer *printer,
                                  const struct route_step *step)
 {
     bool has_value = step->type == STEP_SET || step_has(step, OPTION_BY);
-    append_item(printer,
-                step->type == STEP_GET   ? "GET "
-                : step->type == STEP_SET ? "SET "
-                : step->type == STEP_DEL ? "DEL "
-                : has_value              ? "INCRBY "
-                                         : "INCR ",
-                step);
+    append_key_name(printer,
+                    step->type == STEP_GET   ? "GET "
+                    : step->type == STEP_SET ? "SET "
+                    : step->type == STEP_DEL ? "DEL "
+                    : has_value              ? "INCRBY "
+                                             : "INCR ",
+                    step);
     if (has_value) {
         text_add(printer->to, " ");
         append_expression(printer, &step->value);
     }
     text_add(printer->to, step->flags & STEP_NX ? " NX" : "");
     if (step->type == STEP_SET)
-        append_expiry(printer->to, step_option(step, OPTION_TTL, 0));
+        append_expiry_option(printer->to, step_option(step, OPTION_TTL, 0));
 }
 
 static void append_expire_command(const struct command_printer *printer,
                                   const struct route_step *step)
 {
     const uint64_t ttl_ms = (step->options[OPTION_TTL] + MS_NS - 1) / MS_NS;
-    append_item(printer, ttl_ms % 1000 == 0 ? "EXPIRE " : "PEXPIRE ", step);
+    append_key_name(printer, ttl_ms % 1000 == 0 ? "EXPIRE " : "PEXPIRE ", step);
     text_printf(printer->to, " %" PRIu64 "%s", ttl_ms % 1000 == 0 ? ttl_ms / 1000 : ttl_ms,
                 step->flags & STEP_NX ? " NX" : "");
 }
@@ -198,26 +199,26 @@ static void append_lock_command(const struct command_printer *printer,
 {
     bool locks = step->type == STEP_LOCK;
     if (step->targets == NAME_NONE) {
-        append_item(printer, "", step);
+        append_key_name(printer, "", step);
         text_add(printer->to, locks ? ".lock()" : ".unlock()");
         return;
     }
-    append_item(printer, locks ? "SET " : "DEL ", step);
+    append_key_name(printer, locks ? "SET " : "DEL ", step);
     text_add(printer->to, locks ? " token NX" : " if GET == token");
     if (locks)
-        append_expiry(printer->to, step_option(step, OPTION_LEASE, WATCHDOG_LEASE_NS));
+        append_expiry_option(printer->to, step_option(step, OPTION_LEASE, WATCHDOG_LEASE_NS));
 }
 
-static void append_step(const struct command_printer *printer, const struct route_step *step,
-                        bool is_rollback)
+static void append_step_command(const struct command_printer *printer,
+                                const struct route_step *step, bool is_rollback)
 {
     const enum step_class step_class = step_class_of(step->type);
     if (step->type == STEP_BEGIN) {
-        append_begin(printer->to, step);
+        append_begin_statement(printer->to, step);
     } else if (step->type == STEP_COMMIT) {
         text_add(printer->to, is_rollback ? "ROLLBACK" : "COMMIT");
     } else if (step_class == STEP_CLASS_SQL) {
-        append_statement(*printer, step);
+        append_sql_statement(*printer, step);
     } else if (step->type == STEP_EXPIRE) {
         append_expire_command(printer, step);
     } else if (step_class == STEP_CLASS_REDIS) {
@@ -226,7 +227,7 @@ static void append_step(const struct command_printer *printer, const struct rout
         append_lock_command(printer, step);
     } else if (step_class == STEP_CLASS_QUEUE) {
         text_add(printer->to, name_text(printer->world, step->targets));
-        append_item(printer, ".send(", step);
+        append_key_name(printer, ".send(", step);
         text_add(printer->to, step_option(step, OPTION_CONFIRMS, 0) ? ").get()" : ")");
     } else if (step_class == STEP_CLASS_HTTP) {
         text_printf(printer->to, "POST %s/%s", name_text(printer->world, step->targets),
@@ -244,7 +245,8 @@ void listing_append_command(struct text *to, const struct experiment *experiment
     const struct command_printer printer = {to, experiment, race_get_world(run),
                                             listing_get_code(run, step->side), NULL};
     const struct route_line *line = &printer.code->lines[step->line];
-    append_step(&printer, step->in_handler ? &line->handler : &line->step, step->is_rollback);
+    append_step_command(&printer, step->in_handler ? &line->handler : &line->step,
+                        step->is_rollback);
 }
 
 void listing_append_line(struct text *to, const struct experiment *experiment,
@@ -266,11 +268,11 @@ void listing_append_line(struct text *to, const struct experiment *experiment,
     if (line->variable)
         text_printf(to,
                     "%s = ", name_text(printer.world, printer.code->variables[line->variable - 1]));
-    append_step(&printer, &line->step, is_rollback);
+    append_step_command(&printer, &line->step, is_rollback);
     if (line->catches != NAME_NONE)
         text_printf(to, " catch (%s)", name_text(printer.world, line->catches));
     if (line->handler.type != STEP_ABSENT) {
         text_add(to, " ");
-        append_step(&printer, &line->handler, false);
+        append_step_command(&printer, &line->handler, false);
     }
 }

@@ -22,8 +22,9 @@ enum stepper_part {
     STEPPER_PARTS
 };
 
-static void want_stepper_rows(int rows[STEPPER_PARTS], const struct model *model,
-                              const struct canvas *canvas, int columns, int caption_rows)
+static void set_preferred_stepper_heights(int rows[STEPPER_PARTS], const struct model *model,
+                                          const struct canvas *canvas, int columns,
+                                          int caption_rows)
 {
     const struct explore *explore = explore_of(model);
     const struct stepper *stepper = explore->stepper;
@@ -48,8 +49,8 @@ static void want_stepper_rows(int rows[STEPPER_PARTS], const struct model *model
 
 /* Takes rows from the parts in this order until all fit. A phone keeps its buttons at the bottom.
  */
-static void fit_stepper_rows(int rows[STEPPER_PARTS], const struct explore *explore,
-                             const struct canvas *canvas, int available)
+static void fit_stepper_heights(int rows[STEPPER_PARTS], const struct explore *explore,
+                                const struct canvas *canvas, int available)
 {
     const int requests = rows[STEPPER_REQUESTS],
               values = stepper_list_rows(explore, (int[STEPPER_ROWS]){0});
@@ -78,8 +79,8 @@ static void fit_stepper_rows(int rows[STEPPER_PARTS], const struct explore *expl
 }
 
 /* While the learner has to choose a line, these two are the main buttons. */
-static void draw_side_buttons(const struct model *model, struct canvas *canvas, struct rect area,
-                              const struct rect sides[RACE_SIDES])
+static void draw_request_buttons(const struct model *model, struct canvas *canvas, struct rect area,
+                                 const struct rect sides[RACE_SIDES])
 {
     const struct explore *explore = explore_of(model);
     bool padded = area.rows == TAP_ROWS, is_stacked = sides[0].column == sides[1].column;
@@ -104,7 +105,7 @@ static void draw_side_buttons(const struct model *model, struct canvas *canvas, 
 }
 
 /* A phone has no room for both, and a move such as a crash is possible only now. */
-static bool gives_main_button_to_move(const struct explore *explore, const struct canvas *canvas)
+static bool should_hide_main_button(const struct explore *explore, const struct canvas *canvas)
 {
     const struct stepper *stepper = explore->stepper;
     if (!canvas->phone || stepper->shows_orders || stepper->script[0] || !stepper->run.move_count)
@@ -116,7 +117,7 @@ static bool gives_main_button_to_move(const struct explore *explore, const struc
 }
 
 /* A button without room is left out. Its key is in the help, or in a phone's menu. */
-static void draw_other_buttons(const struct model *model, struct canvas *canvas, struct rect area)
+static void draw_bottom_buttons(const struct model *model, struct canvas *canvas, struct rect area)
 {
     struct ui_button buttons[STEPPER_BUTTONS];
     char label[EXPLORE_LABEL_BYTES] = "";
@@ -126,7 +127,7 @@ static void draw_other_buttons(const struct model *model, struct canvas *canvas,
     stepper_append_step_label(&TEXT(label), explore_of(model), model->language);
     struct ui_button main = {"Enter", label, .primary = true, .padded = padded};
     main.columns = ui_min(ui_button_width(canvas, &main), end - column);
-    if (label[0] && !gives_main_button_to_move(explore_of(model), canvas))
+    if (label[0] && !should_hide_main_button(explore_of(model), canvas))
         column = ui_button(canvas, row, column, &main) + gap;
     for (int i = 0, count = stepper_list_buttons(model, buttons); i < count; i++) {
         buttons[i].padded = padded;
@@ -166,19 +167,20 @@ void stepper_draw(const struct model *model, struct canvas *canvas, struct rect 
         return;
     }
     explore_format_caption(&TEXT(caption), model, canvas, body.columns);
-    want_stepper_rows(rows, model, canvas, body.columns, ui_paragraph_rows(body.columns, caption));
-    fit_stepper_rows(rows, explore_of(model), canvas, body.rows);
+    set_preferred_stepper_heights(rows, model, canvas, body.columns,
+                                  ui_paragraph_rows(body.columns, caption));
+    fit_stepper_heights(rows, explore_of(model), canvas, body.rows);
     for (int i = 0, row = body.row; i < STEPPER_PARTS; row += rows[i++])
         areas[i] = (struct rect){row, body.column, rows[i], body.columns};
     ui_paragraph(canvas, areas[STEPPER_CAPTION], 0, STYLE_TEXT, caption);
     if (rows[STEPPER_REQUESTS]) {
         stepper_draw_requests(model, canvas, areas[STEPPER_REQUESTS], sides);
-        draw_side_buttons(model, canvas, areas[STEPPER_SIDE_BUTTONS], sides);
+        draw_request_buttons(model, canvas, areas[STEPPER_SIDE_BUTTONS], sides);
     }
     if (rows[STEPPER_TABLE])
         stepper_draw_table(model, canvas, areas[STEPPER_TABLE]);
     if (rows[STEPPER_TABS])
         explore_draw_tabs(model, canvas, areas[STEPPER_TABS]);
     if (!model->asking)
-        draw_other_buttons(model, canvas, areas[STEPPER_BUTTON_ROW]);
+        draw_bottom_buttons(model, canvas, areas[STEPPER_BUTTON_ROW]);
 }

@@ -21,8 +21,8 @@ static const char *get_deadlock_heading(enum language language)
     return tr(language, "Deadlock", "데드락");
 }
 
-static void take_orders_table(struct orders_table *table, const struct model *model,
-                              const struct canvas *canvas, struct rect area)
+static void build_orders_table(struct orders_table *table, const struct model *model,
+                               const struct canvas *canvas, struct rect area)
 {
     const struct explore *explore = explore_of(model);
     int label_columns = 0, share_columns = SHARE_COLUMNS, end = area.column + area.columns - 1;
@@ -142,7 +142,7 @@ static void draw_orders_headings(const struct orders_table *table, const struct 
 void stepper_draw_table(const struct model *model, struct canvas *canvas, struct rect area)
 {
     struct orders_table table;
-    take_orders_table(&table, model, canvas, area);
+    build_orders_table(&table, model, canvas, area);
     int room = area.rows - 1, pitch = canvas->phone ? TAP_ROWS : canvas->large ? 2 : 1;
     while (pitch > 1 && pitch * table.count > room)
         pitch--;

@@ -10,6 +10,7 @@
 #define MIDDLE_COLUMNS  18
 #define MIN_BOX_COLUMNS 30
 #define MIN_BOX_ROWS    3
+#define LINE_ROWS_MAX   24
 
 struct request_layout {
     struct request_listing listings[RACE_SIDES];
@@ -24,14 +25,14 @@ struct request_layout {
 
 /* --- Lines ------------------------------------------------------------------------------------ */
 
-static bool is_capital(char letter)
+static bool is_uppercase_letter(char letter)
 {
     return letter >= 'A' && letter <= 'Z';
 }
 
 /* Returns how many bytes of the text go into the next row. It breaks before a keyword that follows
  * an operand if it can, because that is where a clause of SQL starts. */
-static size_t measure_row_bytes(const char *text, int columns)
+static size_t find_code_wrap_position(const char *text, int columns)
 {
     size_t max = (size_t)ui_max(1, columns), blank = 0;
     if (strlen(text) <= max)
@@ -39,8 +40,8 @@ static size_t measure_row_bytes(const char *text, int columns)
     for (size_t end = max; end > 0; end--) {
         if (text[end] != ' ')
             continue;
-        if (end > max / 3 &&
-            (text[end - 1] == ')' || (is_capital(text[end + 1]) && !is_capital(text[end - 1]))))
+        if (end > max / 3 && (text[end - 1] == ')' || (is_uppercase_letter(text[end + 1]) &&
+                                                       !is_uppercase_letter(text[end - 1]))))
             return end;
         blank = blank ? blank : end;
     }
@@ -54,15 +55,13 @@ static int wrap_line(const struct listed_line *line, int columns, size_t ends[],
     int count = 0;
     for (size_t at = 0; line->text[at] && count < max_rows; at += line->text[at] == ' ') {
         int room = columns - MARK_COLUMNS - (count ? WRAP_INDENT : 0);
-        size_t bytes = measure_row_bytes(line->text + at, room);
+        size_t bytes = find_code_wrap_position(line->text + at, room);
         if (!line->text[at + bytes] && line->can_have_result && (int)bytes > room - RESULT_COLUMNS)
-            bytes = measure_row_bytes(line->text + at, room - RESULT_COLUMNS);
+            bytes = find_code_wrap_position(line->text + at, room - RESULT_COLUMNS);
         ends[count++] = at += bytes;
     }
     return count;
 }
-
-#define LINE_ROWS_MAX 24
 
 static int count_listing_rows(const struct request_listing *listing, int end, int columns)
 {
@@ -73,8 +72,8 @@ static int count_listing_rows(const struct request_listing *listing, int end, in
 }
 
 /* Draws the rows that lie inside the area, from `row` on, and returns their number. */
-static int draw_listed_line(struct canvas *canvas, struct rect area, int row,
-                            const struct listed_line *line)
+static int draw_code_line(struct canvas *canvas, struct rect area, int row,
+                          const struct listed_line *line)
 {
     static const struct {
         const char *glyph;
@@ -128,7 +127,7 @@ static void draw_request_box(const struct model *model, struct canvas *canvas, s
     int first =
         ui_max(0, ui_min(before - ui_max(0, inside.rows - own + 1) / 2, total - inside.rows));
     for (int i = 0, row = inside.row + margin - first; i < listing->line_count; i++)
-        row += draw_listed_line(canvas, inside, row, &listing->lines[i]);
+        row += draw_code_line(canvas, inside, row, &listing->lines[i]);
     ui_scrollbar(canvas, inside.row, area.column + area.columns - 1, inside.rows, first,
                  inside.rows, total);
 }
@@ -142,8 +141,8 @@ static enum style get_value_style(const struct race_run *run)
                                         : STYLE_STRONG;
 }
 
-static void draw_middle_box(struct canvas *canvas, struct rect area,
-                            const struct request_layout *layout, enum style style)
+static void draw_shared_items_box(struct canvas *canvas, struct rect area,
+                                  const struct request_layout *layout, enum style style)
 {
     int count = ui_min(layout->item_count, (area.rows - 2) / 2);
     int pitch = 3 * count + 1 <= area.rows ? 3 : 2;
@@ -157,8 +156,8 @@ static void draw_middle_box(struct canvas *canvas, struct rect area,
 
 /* --- The whole -------------------------------------------------------------------------------- */
 
-static void take_request_layout(struct request_layout *layout, const struct model *model,
-                                const struct canvas *canvas, int columns)
+static void build_request_layout(struct request_layout *layout, const struct model *model,
+                                 const struct canvas *canvas, int columns)
 {
     const struct explore *explore = explore_of(model);
     const struct race_run *run = &explore->stepper->run;
@@ -183,7 +182,7 @@ static void take_request_layout(struct request_layout *layout, const struct mode
         layout->has_middle || !line.used ? 0 : ui_paragraph_rows(columns - 1, layout->item_line);
     for (int side = 0; side < RACE_SIDES; side++) {
         struct request_listing *listing = &layout->listings[side];
-        listing_take(listing, explore->experiment, run, side, model->language);
+        listing_build_for_request(listing, explore->experiment, run, side, model->language);
         layout->box_rows[side] = 2 + 2 * canvas->large +
                                  count_listing_rows(listing, listing->line_count,
                                                     layout->box_columns - 2 - 2 * layout->padding);
@@ -193,7 +192,7 @@ static void take_request_layout(struct request_layout *layout, const struct mode
 int stepper_measure_requests(const struct model *model, const struct canvas *canvas, int columns)
 {
     static struct request_layout layout; /* It is too large for the stack. */
-    take_request_layout(&layout, model, canvas, columns);
+    build_request_layout(&layout, model, canvas, columns);
     if (layout.is_stacked)
         return layout.item_rows + layout.box_rows[0] + layout.box_rows[1];
     return layout.item_rows + ui_max(ui_max(layout.box_rows[0], layout.box_rows[1]),
@@ -204,7 +203,7 @@ void stepper_draw_requests(const struct model *model, struct canvas *canvas, str
                            struct rect sides[RACE_SIDES])
 {
     static struct request_layout layout; /* It is too large for the stack. */
-    take_request_layout(&layout, model, canvas, area.columns);
+    build_request_layout(&layout, model, canvas, area.columns);
     int min_rows = (layout.is_stacked ? RACE_SIDES : 1) * MIN_BOX_ROWS;
     int item_rows = area.rows - layout.item_rows >= min_rows ? layout.item_rows : 0;
     ui_paragraph(canvas, (struct rect){area.row, area.column + 1, item_rows, area.columns - 1}, 0,
@@ -222,10 +221,10 @@ void stepper_draw_requests(const struct model *model, struct canvas *canvas, str
         b.column = area.column + area.columns - layout.box_columns;
     }
     if (layout.has_middle)
-        draw_middle_box(canvas,
-                        (struct rect){area.row, a.column + a.columns + 1, area.rows,
-                                      b.column - a.column - a.columns - 2},
-                        &layout, get_value_style(&explore_of(model)->stepper->run));
+        draw_shared_items_box(canvas,
+                              (struct rect){area.row, a.column + a.columns + 1, area.rows,
+                                            b.column - a.column - a.columns - 2},
+                              &layout, get_value_style(&explore_of(model)->stepper->run));
     if (area.rows < min_rows) { /* Only a preview is so small, and it shows request A. */
         a.rows = area.rows;
         b.rows = 0;

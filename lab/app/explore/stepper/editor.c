@@ -10,7 +10,7 @@ static const struct world *get_edited_world(const struct model *model)
     return session_variant(explore_of(model)->stepper->race.start, 0)->world;
 }
 
-static bool can_build_position(struct model *model, const struct explore_position *position)
+static bool can_build_edited_race(struct model *model, const struct explore_position *position)
 {
     const struct explore *explore = explore_of(model);
     const struct race_version version = stepper_get_version(explore, position);
@@ -41,7 +41,7 @@ static bool apply_edit(struct model *model, const struct plan *plan)
     memcpy(next.edited_values, next.plan.values, sizeof next.edited_values);
     next.uses_edits = true;
     next.order[0] = 0;
-    if (!can_build_position(model, &next))
+    if (!can_build_edited_race(model, &next))
         return false;
     explore_move(model, &next);
     return true;

@@ -5,28 +5,23 @@
 #include "lab/app/explore/stepper/stepper.h"
 #include "lab/app/input/keys.h"
 
-static struct stepper *stepper_of(const struct model *model)
+static struct stepper *get_stepper(const struct model *model)
 {
     return explore_of(model)->stepper;
 }
 
-static bool is_phone_layout(const struct model *model)
-{
-    return model->columns < CANVAS_PHONE_COLUMNS;
-}
-
 /* --- Moves ------------------------------------------------------------------------------------ */
 
-static bool allows_letter(const struct model *model, char letter)
+static bool is_move_allowed(const struct model *model, char letter)
 {
-    return !stepper_of(model)->error.id && race_allows_move(&stepper_of(model)->run, letter);
+    return !get_stepper(model)->error.id && race_allows_move(&get_stepper(model)->run, letter);
 }
 
-static void run_side_line(struct model *model, int side)
+static void run_next_request_line(struct model *model, int side)
 {
-    const struct stepper *stepper = stepper_of(model);
+    const struct stepper *stepper = get_stepper(model);
     char state[EXPLORE_LABEL_BYTES] = "";
-    if (allows_letter(model, (char)('a' + side))) {
+    if (is_move_allowed(model, (char)('a' + side))) {
         stepper_make_move(model, (char)('a' + side));
         return;
     }
@@ -36,7 +31,7 @@ static void run_side_line(struct model *model, int side)
                state[0] ? state : tr(model->language, "not started yet", "아직 시작 전"));
 }
 
-static bool press_move_key(struct model *model, const struct key *key)
+static bool play_move_for_key(struct model *model, const struct key *key)
 {
     stepper_make_move(model, (char)key->letter);
     return true;
@@ -53,7 +48,7 @@ static void clear_order(struct model *model)
         stepper_play_order(model, "");
 }
 
-static bool offers_unsafe_order(const struct model *model)
+static bool can_play_unsafe_order(const struct model *model)
 {
     return stepper_shows_table(explore_of(model)) && stepper_get_unsafe_order(explore_of(model));
 }
@@ -63,27 +58,27 @@ static void play_unsafe_order(struct model *model)
     stepper_play_order(model, stepper_get_unsafe_order(explore_of(model)));
 }
 
-static bool offers_hint(const struct model *model)
+static bool can_show_hint(const struct model *model)
 {
     return stepper_has_challenge(explore_of(model));
 }
 
 static bool has_unseen_hint(const struct model *model)
 {
-    return !stepper_of(model)->shows_hint && explore_get_stop(explore_of(model))->hint.in[0];
+    return !get_stepper(model)->shows_hint && explore_get_stop(explore_of(model))->hint.in[0];
 }
 
 /* The solution comes only after the hint, so that a stray key never reveals it. */
 void stepper_show_hint(struct model *model)
 {
     if (has_unseen_hint(model)) {
-        stepper_of(model)->shows_hint = true;
-        if (stepper_of(model)->run.outcome != ORDER_UNFINISHED)
+        get_stepper(model)->shows_hint = true;
+        if (get_stepper(model)->run.outcome != ORDER_UNFINISHED)
             clear_order(model);
         return;
     }
     while (!stepper_get_unsafe_order(explore_of(model)) &&
-           order_rows_work(&stepper_of(model)->rows))
+           order_rows_work(&get_stepper(model)->rows))
         continue;
     if (stepper_get_unsafe_order(explore_of(model)))
         play_unsafe_order(model);
@@ -140,7 +135,7 @@ void stepper_step_row(struct model *model, int by)
     int rows[STEPPER_ROWS], count = stepper_list_rows(explore_of(model), rows), index = 0;
     while (index + 1 < count && rows[index] != stepper_get_selected_row(explore_of(model)))
         index++;
-    if (stepper_of(model)->is_editing)
+    if (get_stepper(model)->is_editing)
         code_editor_step(model, by);
     else if (has_other_rows(model))
         stepper_choose_row(model, rows[step_within((uint32_t)index, by, (uint32_t)count - 1)]);
@@ -151,7 +146,7 @@ void stepper_click_item(struct model *model, int32_t item)
 {
     int tabs[EXPERIMENT_CONTROLS], tab_count = explore_list_tabs(explore_of(model), tabs);
     int rows[STEPPER_ROWS], row_count = stepper_list_rows(explore_of(model), rows);
-    if (!stepper_shows_table(explore_of(model)) || stepper_of(model)->is_editing)
+    if (!stepper_shows_table(explore_of(model)) || get_stepper(model)->is_editing)
         return;
     for (int i = 0; i < tab_count; i++)
         if (item == EXPLORE_FIRST_TAB + tabs[i])
@@ -169,15 +164,15 @@ static bool has_other_settings(const struct model *model)
 
 static bool can_switch_to_table(const struct model *model)
 {
-    return is_phone_layout(model) && stepper_shows_table(explore_of(model));
+    return explore_is_phone_sized(model) && stepper_shows_table(explore_of(model));
 }
 
-static void toggle_table(struct model *model)
+static void toggle_orders_table(struct model *model)
 {
-    stepper_of(model)->shows_orders = !stepper_of(model)->shows_orders;
+    get_stepper(model)->shows_orders = !get_stepper(model)->shows_orders;
 }
 
-static bool offers_editor(const struct model *model)
+static bool can_open_editor(const struct model *model)
 {
     const struct explore *explore = explore_of(model);
     return !explore->stepper->error.id && !explore_is_touring(explore) &&
@@ -186,17 +181,17 @@ static bool offers_editor(const struct model *model)
 
 static bool is_editor_open(const struct model *model)
 {
-    return stepper_of(model)->is_editing;
+    return get_stepper(model)->is_editing;
 }
 
 static bool is_editor_closed(const struct model *model)
 {
-    return !stepper_of(model)->is_editing;
+    return !get_stepper(model)->is_editing;
 }
 
 static void close_editor(struct model *model)
 {
-    stepper_of(model)->is_editing = false;
+    get_stepper(model)->is_editing = false;
 }
 
 /* --- Buttons ---------------------------------------------------------------------------------- */
@@ -208,7 +203,7 @@ int stepper_list_buttons(const struct model *model, struct ui_button buttons[STE
     int count = 0;
     for (int i = 0; i < explore->experiment->action_count; i++) {
         const struct experiment_action *action = &explore->experiment->actions[i];
-        if (allows_letter(model, action->key[0]) && !explore->stepper->script[0] &&
+        if (is_move_allowed(model, action->key[0]) && !explore->stepper->script[0] &&
             !(can_switch_to_table(model) && explore->stepper->shows_orders))
             buttons[count++] =
                 (struct ui_button){.key = action->key, .label = action->label.in[language]};
@@ -218,13 +213,13 @@ int stepper_list_buttons(const struct model *model, struct ui_button buttons[STE
             .key = "O",
             .label = explore->stepper->shows_orders ? tr(language, "Lines", "코드 보기")
                                                     : tr(language, "All orders", "모든 순서")};
-    if (offers_hint(model))
+    if (can_show_hint(model))
         buttons[count++] = (struct ui_button){.key = "h", .label = get_hint_label(model)};
-    if (offers_unsafe_order(model) && !explore_is_touring(explore) &&
+    if (can_play_unsafe_order(model) && !explore_is_touring(explore) &&
         stepper_get_next_step(explore).kind != STEPPER_PLAY_UNSAFE)
         buttons[count++] =
             (struct ui_button){.key = "p", .label = stepper_get_unsafe_label(explore, language)};
-    if (offers_editor(model))
+    if (can_open_editor(model))
         buttons[count++] =
             (struct ui_button){.key = "e", .label = tr(language, "Edit the code", "코드 수정")};
     if (explore->tour && explore->position.stop == EXPERIMENT_NONE)
@@ -262,25 +257,20 @@ static const struct action *list_move_keys(const struct model *model)
     struct action *rows = model_state(model, &type), *row = rows;
     for (int i = 0; i < experiment->action_count; i++) {
         const struct experiment_action *action = &experiment->actions[i];
-        if (allows_letter(model, action->key[0]))
+        if (is_move_allowed(model, action->key[0]))
             *row++ = (struct action){action->key,
                                      IN_HELP,
                                      {action->label.in[0], action->label.in[1]},
-                                     .act = press_move_key,
+                                     .act = play_move_for_key,
                                      .group = KEYS_BREAK};
     }
     *row = (struct action){0};
     return rows;
 }
 
-static enum listing list_skip_key(const struct model *model)
+static enum listing get_stepper_skip_key_listing(const struct model *model)
 {
     return stepper_get_next_step(explore_of(model)).kind == STEPPER_LEAVE ? IN_HELP : ON_LINE;
-}
-
-static enum listing list_link_key(const struct model *model)
-{
-    return explore_is_touring(explore_of(model)) ? IN_HELP : IF_ROOM;
 }
 
 static const struct action no_move_keys[] = {{0}};
@@ -290,13 +280,13 @@ static const struct action order_keys[] = {
     {"<-",
      IN_HELP,
      {"run A's next line", "A의 다음 줄 실행"},
-     .step = run_side_line,
+     .step = run_next_request_line,
      .by = 0,
      .second = 'a'},
     {"->",
      IN_HELP,
      {"run B's next line", "B의 다음 줄 실행"},
-     .step = run_side_line,
+     .step = run_next_request_line,
      .by = 1,
      .second = 'b'},
     {"u", ON_LINE, {"undo", "되돌리기"}, .call = explore_undo, .useful = explore_can_undo},
@@ -321,21 +311,25 @@ static const struct action order_keys[] = {
      {"skip to the question", "질문으로 건너뛰기"},
      .call = explore_skip_to_next_step,
      .here = explore_has_next_step,
-     .listed = list_skip_key},
+     .listed = get_stepper_skip_key_listing},
     {.also = no_move_keys, .also_listed_by = list_move_keys},
     {"R", IF_ROOM, {"start over", "처음부터"}, .call = clear_order, .useful = has_made_move},
-    {"h", IN_HELP, {"hint", "힌트"}, .call = stepper_show_hint, .here = offers_hint},
+    {"h", IN_HELP, {"hint", "힌트"}, .call = stepper_show_hint, .here = can_show_hint},
     {"p",
      IN_HELP,
      {"play an unsafe order", "문제 순서 재현"},
      .call = play_unsafe_order,
-     .here = offers_unsafe_order},
+     .here = can_play_unsafe_order},
     {"e",
      IN_HELP,
      {"edit the code", "코드 수정"},
      .call = stepper_open_editor,
-     .here = offers_editor},
-    {"O", IN_HELP, {"all orders", "모든 순서"}, .call = toggle_table, .here = can_switch_to_table},
+     .here = can_open_editor},
+    {"O",
+     IN_HELP,
+     {"all orders", "모든 순서"},
+     .call = toggle_orders_table,
+     .here = can_switch_to_table},
     {"T",
      IN_HELP,
      {"take the tour", "둘러보기"},
@@ -345,8 +339,12 @@ static const struct action order_keys[] = {
      IF_ROOM,
      {"copy a link", "링크 복사"},
      .call = explore_copy_link,
-     .listed = list_link_key},
-    {"M", IN_HELP, {"menu", "메뉴"}, .call = explore_open_phone_menu, .here = is_phone_layout},
+     .listed = explore_get_optional_key_listing},
+    {"M",
+     IN_HELP,
+     {"menu", "메뉴"},
+     .call = explore_open_phone_menu,
+     .here = explore_is_phone_sized},
     {0}};
 
 const struct action stepper_keys[] = {

@@ -6,15 +6,9 @@
 #include "lab/base/words/words.h"
 #include "lab/tui/ui/text.h"
 
-static void append_changed_rows(struct text *to, int64_t count, enum language language)
-{
-    text_printf(to,
-                tr(language, count == 1 ? "%" PRId64 " row" : "%" PRId64 " rows", "%" PRId64 "행"),
-                count);
-}
-
-static void append_value(struct text *to, const struct race_run *run, const struct order_step *step,
-                         bool is_short, enum language language)
+static void append_step_return_value(struct text *to, const struct race_run *run,
+                                     const struct order_step *step, bool is_short,
+                                     enum language language)
 {
     const struct route_definition *code = listing_get_code(run, step->side);
     const struct route_line *line = &code->lines[step->line];
@@ -35,7 +29,10 @@ static void append_value(struct text *to, const struct race_run *run, const stru
     }
     if (source->limit ||
         (!line->variable && (source->type == STEP_UPDATE || source->type == STEP_DELETE))) {
-        append_changed_rows(to, step->result, language);
+        text_printf(to,
+                    tr(language, step->result == 1 ? "%" PRId64 " row" : "%" PRId64 " rows",
+                       "%" PRId64 "행"),
+                    step->result);
         return;
     }
     if (!line->variable && !step_has_trait(source->type, TRAIT_READS) &&
@@ -54,7 +51,7 @@ void listing_append_result(struct text *to, const struct race_run *run,
                            const struct order_step *step, bool is_short, enum language language)
 {
     if (step->status == ORDER_STEP_DONE)
-        append_value(to, run, step, is_short, language);
+        append_step_return_value(to, run, step, is_short, language);
     else if (step->status == ORDER_STEP_FAILED)
         text_add(to, is_short ? tr(language, "error", "오류") : step->error);
     else if (step->status == ORDER_STEP_UNDER_WAY)
@@ -91,8 +88,8 @@ static void find_latest_steps(const struct order_step *latest[ROUTE_LINES_MAX],
     }
 }
 
-void listing_take(struct request_listing *listing, const struct experiment *experiment,
-                  const struct race_run *run, int side, enum language language)
+void listing_build_for_request(struct request_listing *listing, const struct experiment *experiment,
+                               const struct race_run *run, int side, enum language language)
 {
     const struct route_definition *code = listing_get_code(run, side);
     const struct race_side *state = &run->sides[side];

@@ -39,8 +39,8 @@ struct request_listing {
     int current; /* The line that must stay visible. */
 };
 
-void listing_take(struct request_listing *listing, const struct experiment *experiment,
-                  const struct race_run *run, int side, enum language language);
+void listing_build_for_request(struct request_listing *listing, const struct experiment *experiment,
+                               const struct race_run *run, int side, enum language language);
 /* Appends what a step returned, such as "n = 100", or nothing. */
 void listing_append_result(struct text *to, const struct race_run *run,
                            const struct order_step *step, bool is_short, enum language language);

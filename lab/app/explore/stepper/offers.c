@@ -5,7 +5,7 @@
 
 /* An edit is one more row of the setting that chooses the code. Under any other setting, it applies
  * to every row. */
-static bool is_code_selected(const struct explore *explore)
+static bool is_code_setting_selected(const struct explore *explore)
 {
     int tab = explore->position.tab;
     return tab != EXPERIMENT_NONE && explore->experiment->controls[tab].changes_code;
@@ -16,7 +16,7 @@ int stepper_list_rows(const struct explore *explore, int rows[STEPPER_ROWS])
     int count = explore_list_values(explore, rows);
     if (!count)
         rows[count++] = 0;
-    if (is_code_selected(explore) && explore->position.edits[0])
+    if (is_code_setting_selected(explore) && explore->position.edits[0])
         rows[count++] = STEPPER_EDITED_ROW;
     return count;
 }
@@ -24,7 +24,7 @@ int stepper_list_rows(const struct explore *explore, int rows[STEPPER_ROWS])
 int stepper_get_selected_row(const struct explore *explore)
 {
     const struct explore_position *position = &explore->position;
-    if (is_code_selected(explore) && position->uses_edits)
+    if (is_code_setting_selected(explore) && position->uses_edits)
         return STEPPER_EDITED_ROW;
     return position->tab == EXPERIMENT_NONE ? 0 : position->plan.values[position->tab];
 }
@@ -33,7 +33,7 @@ struct explore_position stepper_get_row_position(const struct explore *explore, 
 {
     struct explore_position position = explore->position;
     position.order[0] = 0;
-    if (is_code_selected(explore))
+    if (is_code_setting_selected(explore))
         position.uses_edits = row == STEPPER_EDITED_ROW;
     if (position.tab != EXPERIMENT_NONE)
         position.plan.values[position.tab] =
@@ -88,14 +88,6 @@ const char *stepper_get_unsafe_order(const struct explore *explore)
     return row->counts.broken ? row->counts.shortest_broken : row->counts.shortest_deadlock;
 }
 
-static int find_next_entry(const int *list, int count, int current)
-{
-    for (int i = 0; i + 1 < count; i++)
-        if (list[i] == current)
-            return list[i + 1];
-    return EXPERIMENT_NONE;
-}
-
 static struct stepper_step get_tour_step(const struct explore *explore)
 {
     bool has_ended = explore->stepper->run.outcome != ORDER_UNFINISHED;
@@ -119,8 +111,9 @@ struct stepper_step stepper_get_next_step(const struct explore *explore)
         (stepper->run.outcome == ORDER_SAFE || !stepper->run.move_count))
         return (struct stepper_step){STEPPER_PLAY_UNSAFE, 0};
     int row_count = stepper_list_rows(explore, rows);
-    int row = find_next_entry(rows, row_count, stepper_get_selected_row(explore));
-    int tab = find_next_entry(tabs, explore_list_tabs(explore, tabs), explore->position.tab);
+    int row = explore_find_next_entry(rows, row_count, stepper_get_selected_row(explore));
+    int tab =
+        explore_find_next_entry(tabs, explore_list_tabs(explore, tabs), explore->position.tab);
     if (row != EXPERIMENT_NONE)
         return (struct stepper_step){STEPPER_NEXT_ROW, row};
     if (explore->host->go_next)

@@ -6,6 +6,9 @@
 
 #define SLICE_MOVES 250
 
+_Static_assert(ORDER_CACHED_ROWS >= 2 * ORDER_WANTED_ROWS,
+               "A request must not evict a row that is wanted or being searched.");
+
 const struct order_row *order_rows_find(const struct order_rows *rows,
                                         const struct race_version *version)
 {
@@ -27,12 +30,14 @@ static void stop_search(struct order_rows *rows)
     rows->race.start = NULL;
 }
 
-static struct order_row *claim_row(struct order_rows *rows, const struct race_version *version)
+static struct order_row *find_or_add_order_row(struct order_rows *rows,
+                                               const struct race_version *version)
 {
     const struct order_row *found = order_rows_find(rows, version);
     struct order_row *row = found ? &rows->cache[found - rows->cache] : rows->cache;
     for (int i = 1; !found && i < ORDER_CACHED_ROWS; i++)
         row = rows->cache[i].last_use < row->last_use ? &rows->cache[i] : row;
+    assert(found || row != rows->searched);
     if (!found)
         *row = (struct order_row){.version = *version};
     row->last_use = ++rows->uses;
@@ -44,17 +49,18 @@ void order_rows_request(struct order_rows *rows, const struct experiment *experi
 {
     bool wants_searched = false;
     assert(count <= ORDER_WANTED_ROWS);
+    assert(!rows->experiment || rows->experiment == experiment);
     rows->experiment = experiment;
     rows->wanted_count = count;
     for (int i = 0; i < count; i++) {
-        rows->wanted[i] = claim_row(rows, &versions[i]);
+        rows->wanted[i] = find_or_add_order_row(rows, &versions[i]);
         wants_searched |= rows->wanted[i] == rows->searched;
     }
     if (!wants_searched)
         stop_search(rows);
 }
 
-static struct order_row *find_next_row(const struct order_rows *rows)
+static struct order_row *find_next_unfinished_row(const struct order_rows *rows)
 {
     for (int i = 0; i < rows->wanted_count; i++)
         if (!rows->wanted[i]->is_done)
@@ -64,14 +70,16 @@ static struct order_row *find_next_row(const struct order_rows *rows)
 
 bool order_rows_are_busy(const struct order_rows *rows)
 {
-    return find_next_row(rows) != NULL;
+    return find_next_unfinished_row(rows) != NULL;
 }
 
 bool order_rows_work(struct order_rows *rows)
 {
-    struct order_row *row = rows->searched ? rows->searched : find_next_row(rows);
+    struct order_row *row = rows->searched ? rows->searched : find_next_unfinished_row(rows);
     if (!row)
         return false;
+    assert(!row->is_done);
+    assert(!rows->search == !rows->searched);
     if (!rows->searched) {
         rows->searched = row;
         row->is_done = !experiment_build_race(&rows->race, rows->experiment, &row->version,

@@ -13,8 +13,8 @@
 
 /* --- The table and the moves ------------------------------------------------------------------ */
 
-static void take_row_cells(char cells[TABLE_COLUMNS][EXPLORE_LABEL_BYTES],
-                           const struct explore *explore, int value, enum language language)
+static void format_order_row_cells(char cells[TABLE_COLUMNS][EXPLORE_LABEL_BYTES],
+                                   const struct explore *explore, int value, enum language language)
 {
     const struct order_row *row = stepper_find_row(explore, value);
     char label[EXPLORE_LABEL_BYTES] = "";
@@ -43,7 +43,7 @@ void stepper_append_table(struct text *to, const struct explore *explore, enum l
     text_add(&TEXT(cells[0][3]), tr(language, "Deadlock", "데드락"));
     for (int i = 0; i < count; i++) {
         const struct order_row *row = stepper_find_row(explore, rows[i]);
-        take_row_cells(cells[1 + i], explore, rows[i], language);
+        format_order_row_cells(cells[1 + i], explore, rows[i], language);
         has_stopped |= row && row->is_done && !row->counts.error.id && !row->counts.is_complete;
     }
     for (int i = 0; i < (1 + count) * TABLE_COLUMNS; i++)
@@ -109,7 +109,8 @@ void stepper_append_moves(struct text *to, const struct explore *explore, enum l
 
 /* --- The state -------------------------------------------------------------------------------- */
 
-static void append_requests(struct text *to, const struct explore *explore, enum language language)
+static void append_request_listings(struct text *to, const struct explore *explore,
+                                    enum language language)
 {
     static const char *const marks[] = {
         [MARK_NONE] = " ", [MARK_NEXT] = ">",    [MARK_WAITS] = "~",
@@ -119,7 +120,7 @@ static void append_requests(struct text *to, const struct explore *explore, enum
     struct shared_item items[SHARED_ITEMS_MAX];
     for (int side = 0; side < RACE_SIDES; side++) {
         char state[EXPLORE_LABEL_BYTES] = "";
-        listing_take(&listing, explore->experiment, run, side, language);
+        listing_build_for_request(&listing, explore->experiment, run, side, language);
         stepper_append_side_title(to, explore, side, language);
         stepper_append_side_state(&TEXT(state), run, side, language);
         text_printf(to, state[0] ? " (%s)\n" : "%s\n", state);
@@ -135,7 +136,8 @@ static void append_requests(struct text *to, const struct explore *explore, enum
         text_printf(to, "%s: %s%s", items[i].name, items[i].value, i + 1 < count ? ", " : "\n");
 }
 
-static void append_offers(struct text *to, const struct explore *explore, enum language language)
+static void append_available_commands(struct text *to, const struct explore *explore,
+                                      enum language language)
 {
     char letters[RACE_CHOICES + 1] = "", label[EXPLORE_LABEL_BYTES] = "";
     if (!explore->stepper->error.id)
@@ -163,10 +165,10 @@ void stepper_describe(const struct model *model, struct text *to)
     const struct explore *explore = explore_of(model);
     append_plain_caption(to, explore, model->language);
     if (!explore->stepper->error.id && explore->stepper->run.session)
-        append_requests(to, explore, model->language);
+        append_request_listings(to, explore, model->language);
     if (stepper_shows_table(explore))
         stepper_append_table(to, explore, model->language);
-    append_offers(to, explore, model->language);
+    append_available_commands(to, explore, model->language);
 }
 
 /* --- The dialogue ----------------------------------------------------------------------------- */
@@ -176,14 +178,13 @@ static bool play_typed_moves(struct model *model, const char *order)
 {
     const struct explore *explore = explore_of(model);
     for (int i = 0; order[i]; i++) {
-        char why[LINE_BYTES] = "", shown[ORDER_BYTES] = "";
+        char why[LINE_BYTES] = "";
         struct error error;
         if (!explore->stepper->error.id && race_allows_move(&explore->stepper->run, order[i])) {
             stepper_make_move(model, order[i]);
             continue;
         }
-        stepper_append_order(&TEXT(shown), order);
-        error_set(&error, ERROR_RACE_IMPOSSIBLE, 0, shown, GROUPED((uint64_t)i + 1));
+        stepper_set_impossible_move_error(&error, order, (size_t)i);
         error_add(&TEXT(why), &error, model->language);
         puts(why);
         return i > 0;
@@ -192,7 +193,7 @@ static bool play_typed_moves(struct model *model, const char *order)
 }
 
 /* Returns true if the state has to be printed again. */
-static bool run_stepper_line(struct model *model, const char *line)
+static bool run_stepper_input_line(struct model *model, const char *line)
 {
     struct explore *explore = explore_of(model);
     const char *unsafe = stepper_get_unsafe_order(explore);
@@ -222,7 +223,8 @@ enum plain_way stepper_run_plain(struct model *model)
                       (explore->host->go_next ? PLAIN_BEFORE_GUESS : 0) |
                       (explore->tour ? PLAIN_HAS_TOUR : 0);
     bool has_listed_settings = false;
-    for (bool changed = true; stepper_is_open(model); changed = run_stepper_line(model, line)) {
+    for (bool changed = true; stepper_is_open(model);
+         changed = run_stepper_input_line(model, line)) {
         if (changed) {
             struct text text = TEXT_CLEARED(state);
             stepper_finish_work(explore);

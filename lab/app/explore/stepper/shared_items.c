@@ -18,7 +18,7 @@ struct item_list {
 };
 
 /* Returns the text of the value, or a text without room if the item is listed already. */
-static struct text add_item(struct item_list *list, const char *name)
+static struct text add_shared_item(struct item_list *list, const char *name)
 {
     static char nowhere[1];
     for (int i = 0; i < list->count; i++)
@@ -33,7 +33,7 @@ static struct text add_item(struct item_list *list, const char *name)
 }
 
 /* A key that is no constant is known once its line has run. Until then it is 1, as `key` is. */
-static int64_t find_key(const struct race_run *run, int side, unsigned line)
+static int64_t find_key_used_by_line(const struct race_run *run, int side, unsigned line)
 {
     const struct route_term *term = &listing_get_code(run, side)->lines[line].step.key;
     int64_t key = term->type == TERM_NUMBER ? term->number : 1;
@@ -55,7 +55,7 @@ static bool is_table_updated(const struct race_run *run, uint32_t table)
 }
 
 /* What matters about a table is a row's value if a request updates it, and else its size. */
-static void add_table(struct item_list *list, const struct route_step *step, int64_t key)
+static void add_sql_table_item(struct item_list *list, const struct route_step *step, int64_t key)
 {
     struct world *world = race_get_world(list->run);
     const char *table = name_text(world, step->name);
@@ -63,7 +63,7 @@ static void add_table(struct item_list *list, const struct route_step *step, int
     char name[2 * NAME_BYTES] = "";
     struct value rows;
     if (!is_table_updated(list->run, step->target)) {
-        struct text value = add_item(list, table);
+        struct text value = add_shared_item(list, table);
         text_printf(&TEXT(name), "%s.rows", table);
         if (session_figure(list->run->session, name, &rows))
             text_printf(&value, tr(list->language, rows.number == 1 ? "%s row" : "%s rows", "%s행"),
@@ -73,7 +73,7 @@ static void add_table(struct item_list *list, const struct route_step *step, int
             text_add(&TEXT(name), strcmp(column, "value") == 0 ? table : column);
         else
             text_printf(&TEXT(name), "%s #%" PRId64, table, key);
-        struct text value = add_item(list, name);
+        struct text value = add_shared_item(list, name);
         const struct table_row row = table_row(world, step->target, key);
         if (row.count)
             text_add_i64(&value, row.value);
@@ -83,7 +83,7 @@ static void add_table(struct item_list *list, const struct route_step *step, int
 }
 
 /* A lock of the process has no state that can be read, so the finished steps tell its holders. */
-static void append_local_holders(struct text *to, const struct race_run *run, name_id lock)
+static void append_local_lock_holders(struct text *to, const struct race_run *run, name_id lock)
 {
     for (int side = 0; side < RACE_SIDES; side++) {
         bool holds = false;
@@ -99,7 +99,8 @@ static void append_local_holders(struct text *to, const struct race_run *run, na
     }
 }
 
-static void add_key(struct item_list *list, const struct route_step *step, int64_t key)
+static void add_redis_key_or_lock_item(struct item_list *list, const struct route_step *step,
+                                       int64_t key)
 {
     struct world *world = race_get_world(list->run);
     bool is_lock = step->type == STEP_LOCK;
@@ -108,11 +109,11 @@ static void add_key(struct item_list *list, const struct route_step *step, int64
     text_printf(&TEXT(item), step->key.type == TERM_ABSENT ? "%s" : "%s:%" PRId64,
                 name_text(world, step->name), key);
     text_printf(&TEXT(name), is_lock ? tr(list->language, "%s lock", "%s 락") : "Redis %s", item);
-    struct text value = add_item(list, name);
+    struct text value = add_shared_item(list, name);
     bool exists =
         step->targets != NAME_NONE && store_peek_number(world, step->target, item, &number);
     if (step->targets == NAME_NONE)
-        append_local_holders(&value, list->run, step->name);
+        append_local_lock_holders(&value, list->run, step->name);
     else if (exists && !is_lock)
         text_add_i64(&value, number);
     for (int side = 0; exists && is_lock && !value.used && side < RACE_SIDES; side++)
@@ -122,7 +123,7 @@ static void add_key(struct item_list *list, const struct route_step *step, int64
         text_add(&value, is_lock ? tr(list->language, "free", "없음") : "null");
 }
 
-static void add_measures(struct item_list *list, const struct experiment_plan *plan)
+static void add_measure_items(struct item_list *list, const struct experiment_plan *plan)
 {
     const struct experiment *experiment = list->experiment;
     for (int i = 0; i < experiment->measure_count; i++) {
@@ -130,7 +131,7 @@ static void add_measures(struct item_list *list, const struct experiment_plan *p
         struct value figure;
         if (!plan_meets_filter(experiment, plan, EXPERIMENT_NONE, &measure->when))
             continue;
-        struct text value = add_item(list, measure->label.in[list->language]);
+        struct text value = add_shared_item(list, measure->label.in[list->language]);
         if (session_figure(list->run->session, experiment->probes[measure->probe].metric, &figure))
             figures_add_result(&value, &figure, list->language);
     }
@@ -142,15 +143,15 @@ int listing_take_shared_items(struct shared_item items[SHARED_ITEMS_MAX],
                               enum language language)
 {
     struct item_list list = {items, 0, experiment, run, language};
-    add_measures(&list, plan);
+    add_measure_items(&list, plan);
     for (int side = 0; side < RACE_SIDES; side++) {
         const struct route_definition *code = listing_get_code(run, side);
         for (unsigned i = 0; i < code->line_count; i++) {
             const struct route_step *step = &code->lines[i].step;
             if (step_is_sql(step))
-                add_table(&list, step, find_key(run, side, i));
+                add_sql_table_item(&list, step, find_key_used_by_line(run, side, i));
             else if (step->type == STEP_LOCK || step_class_of(step->type) == STEP_CLASS_REDIS)
-                add_key(&list, step, find_key(run, side, i));
+                add_redis_key_or_lock_item(&list, step, find_key_used_by_line(run, side, i));
         }
     }
     return list.count;

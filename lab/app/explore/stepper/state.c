@@ -27,7 +27,7 @@ void stepper_close(struct explore *explore)
 
 /* An order only ever grows or is played again from the start, because a run cannot go back. A move
  * that is impossible, as a link may have, ends the order there. */
-static void follow_order(struct explore *explore)
+static void sync_run_with_order(struct explore *explore)
 {
     struct stepper *stepper = explore->stepper;
     struct explore_position *position = &explore->position;
@@ -40,6 +40,7 @@ static void follow_order(struct explore *explore)
         race_run_open(run, &stepper->race);
     race_play_order(run, position->order + run->move_count);
     position->order[run->move_count] = 0;
+    assert(strcmp(position->order, run->order) == 0);
     if (run->outcome == ORDER_ERROR) {
         stepper->script[0] = 0;
         return;
@@ -49,20 +50,26 @@ static void follow_order(struct explore *explore)
         run->outcome == ORDER_BROKEN && stepper_has_challenge(explore) && !position->uses_edits;
 }
 
+void stepper_set_impossible_move_error(struct error *error, const char *order, size_t index)
+{
+    char shown[ORDER_BYTES] = "";
+    assert(index < strlen(order));
+    stepper_append_order(&TEXT(shown), order);
+    error_set(error, ERROR_RACE_IMPOSSIBLE, 0, shown, GROUPED(index + 1));
+}
+
 bool stepper_find_impossible_move(const struct explore *explore, const char *asked,
                                   struct error *error)
 {
-    char shown[ORDER_BYTES] = "";
     size_t played = strlen(explore->position.order);
     if (!explore->stepper || explore->stepper->error.id || strlen(asked) <= played)
         return false;
-    stepper_append_order(&TEXT(shown), asked);
-    error_set(error, ERROR_RACE_IMPOSSIBLE, 0, shown, GROUPED(played + 1));
+    stepper_set_impossible_move_error(error, asked, played);
     return true;
 }
 
 /* The selected row comes first, because the hint and the main button depend on it. */
-static void request_rows(struct explore *explore)
+static void request_order_rows(struct explore *explore)
 {
     struct race_version versions[ORDER_WANTED_ROWS] = {explore->stepper->version};
     int rows[STEPPER_ROWS], count = stepper_list_rows(explore, rows);
@@ -94,8 +101,8 @@ void stepper_follow_position(struct explore *explore, bool has_entered_stop)
         if (stop && stop->order && !explore->position.order[0])
             text_add(&TEXT(stepper->script), stop->order);
     }
-    follow_order(explore);
-    request_rows(explore);
+    sync_run_with_order(explore);
+    request_order_rows(explore);
 }
 
 void stepper_make_move(struct model *model, char letter)
@@ -104,6 +111,7 @@ void stepper_make_move(struct model *model, char letter)
     struct explore_position next = explore->position;
     if (explore->stepper->error.id || !race_allows_move(&explore->stepper->run, letter))
         return;
+    assert(strlen(next.order) < ORDER_MAX_MOVES);
     next.order[strlen(next.order) + 1] = 0;
     next.order[strlen(next.order)] = letter;
     explore->stepper->shows_orders = false;
@@ -136,7 +144,7 @@ static void play_script_move(struct explore *explore)
     size_t played = strlen(explore->position.order);
     assert(played < strlen(stepper->script));
     text_add_bytes(&TEXT_CLEARED(explore->position.order), stepper->script, played + 1);
-    follow_order(explore);
+    sync_run_with_order(explore);
     if (strlen(explore->position.order) == played || !stepper->script[played + 1])
         stepper->script[0] = 0;
 }

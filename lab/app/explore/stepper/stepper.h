@@ -39,6 +39,8 @@ static inline bool stepper_is_open(const struct model *model)
 /* Brings the race and the rows to Explore's position. */
 void stepper_follow_position(struct explore *explore, bool has_entered_stop);
 void stepper_close(struct explore *explore);
+/* `index` is the position of the impossible move in the order, from 0. */
+void stepper_set_impossible_move_error(struct error *error, const char *order, size_t index);
 /* Returns true, and says why, if the stepper could play only the start of the order `asked`. */
 bool stepper_find_impossible_move(const struct explore *explore, const char *asked,
                                   struct error *error);

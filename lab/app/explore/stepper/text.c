@@ -38,7 +38,7 @@ void stepper_append_side_title(struct text *to, const struct explore *explore, i
         text_printf(to, tr(language, "request %c", "요청 %c"), 'A' + side);
 }
 
-static bool has_side_failed(const struct race_run *run, int side)
+static bool has_race_request_failed(const struct race_run *run, int side)
 {
     for (int i = 0; i < run->move_count; i++)
         if (run->steps[i].side == side &&
@@ -73,7 +73,7 @@ enum style stepper_append_side_state(struct text *to, const struct race_run *run
                                            : tr(language, "refused", "거절됨"));
         return STYLE_BAD;
     }
-    if (has_side_failed(run, side)) {
+    if (has_race_request_failed(run, side)) {
         text_printf(to, tr(language, "failed: %s", "실패: %s"), state->outcome);
         return STYLE_BAD;
     }
@@ -239,8 +239,8 @@ static void append_broken_invariants(struct text *to, const struct explore *expl
     }
 }
 
-static void describe_outcome(struct explore_caption *caption, const struct explore *explore,
-                             enum language language)
+static void build_outcome_caption(struct explore_caption *caption, const struct explore *explore,
+                                  enum language language)
 {
     const struct race_run *run = &explore->stepper->run;
     const struct experiment_text *text = find_headline(explore, true);
@@ -272,8 +272,8 @@ static void describe_outcome(struct explore_caption *caption, const struct explo
     }
 }
 
-static void describe_code(struct explore_caption *caption, const struct explore *explore,
-                          enum language language)
+static void build_code_caption(struct explore_caption *caption, const struct explore *explore,
+                               enum language language)
 {
     const struct experiment_text *text = find_headline(explore, false);
     const struct experiment_invariant *invariant =
@@ -308,13 +308,13 @@ void stepper_make_caption(struct explore_caption *caption, const struct explore 
                  tr(language, "This run failed.", "실행에 실패했습니다."));
         experiment_append_error(&TEXT(caption->detail), explore->experiment, error, language);
     } else if (stepper->run.outcome != ORDER_UNFINISHED && !is_stops_order) {
-        describe_outcome(caption, explore, language);
+        build_outcome_caption(caption, explore, language);
     } else if (stop) {
         fill_stepper_caption(caption, explore, &stop->text, language);
         if (stepper->shows_hint && stop->hint.in[language])
             text_printf(&TEXT_CLEARED(caption->detail), UI_YOU("%s") " %s",
                         tr(language, "Hint:", "힌트:"), stop->hint.in[language]);
     } else {
-        describe_code(caption, explore, language);
+        build_code_caption(caption, explore, language);
     }
 }
