@@ -9,7 +9,7 @@ struct list_return {
     bool is_pending;
 };
 
-static struct list_return *get_list_return(const struct model *model)
+static struct list_return *get_list_return_state(const struct model *model)
 {
     static const struct state_type type = {sizeof(struct list_return)};
     return model_state(model, &type);
@@ -17,17 +17,17 @@ static struct list_return *get_list_return(const struct model *model)
 
 void list_return_remember(struct model *model)
 {
-    get_list_return(model)->came_from_list = true;
+    get_list_return_state(model)->came_from_list = true;
 }
 
 void list_return_forget(struct model *model)
 {
-    get_list_return(model)->came_from_list = false;
+    get_list_return_state(model)->came_from_list = false;
 }
 
 void list_return_finish(struct model *model)
 {
-    struct list_return *state = get_list_return(model);
+    struct list_return *state = get_list_return_state(model);
     bool is_home = model->screen == model->screens[0];
     bool has_stayed = (model->screen->shows & SHOWS_WORLD) && !model->asking;
     if (!state->is_pending || (!is_home && !has_stayed))
@@ -37,14 +37,14 @@ void list_return_finish(struct model *model)
         screen_enter(model, "sandbox", 0);
 }
 
-static bool came_from_list(const struct model *model)
+static bool was_opened_from_list(const struct model *model)
 {
-    return get_list_return(model)->came_from_list;
+    return get_list_return_state(model)->came_from_list;
 }
 
-static void return_to_list(struct model *model)
+static void return_to_sandbox_list(struct model *model)
 {
-    get_list_return(model)->is_pending = true;
+    get_list_return_state(model)->is_pending = true;
     keys_home(model);
     list_return_finish(model);
 }
@@ -52,7 +52,7 @@ static void return_to_list(struct model *model)
 const struct action list_return_keys[] = {{"Esc",
                                            ON_LINE,
                                            {"list", "목록"},
-                                           .call = return_to_list,
-                                           .here = came_from_list,
+                                           .call = return_to_sandbox_list,
+                                           .here = was_opened_from_list,
                                            .group = KEYS_GENERAL},
                                           {0}};

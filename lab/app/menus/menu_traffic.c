@@ -1,4 +1,5 @@
 /* The traffic menu, which scales a client's request rate or its number of users. */
+#include <assert.h>
 #include <stdio.h>
 
 #include "lab/app/input/prompt.h"
@@ -27,14 +28,14 @@ static const struct traffic_step {
                      {1000, {"10 times as much", "10배"}}};
 
 /* Returns the selected client, or the one whose requests reach the selection, or the first one. */
-static uint32_t traffic_find_client(const struct model *model)
+static uint32_t find_traffic_client(const struct model *model)
 {
     const struct world *world = model_world(model);
     return nearest_of(world, component_find(world, model->selected), KIND_CLIENT);
 }
 
 /* A closed-loop client has no rate, so its load is its number of connections, too. */
-static const char *traffic_get_key(const struct world *world, uint32_t client)
+static const char *get_load_parameter_name(const struct world *world, uint32_t client)
 {
     return client_is_crowd(world, client) || setting_is(world, client, "rate", "max")
                ? "connections"
@@ -42,11 +43,12 @@ static const char *traffic_get_key(const struct world *world, uint32_t client)
 }
 
 /* Writes a percentage of the client's load.  Returns false if that is out of range. */
-static bool traffic_add_scaled(struct text *to, const struct world *world, uint32_t client,
+static bool append_scaled_load(struct text *to, const struct world *world, uint32_t client,
                                int percent)
 {
     const struct kind *kind = component_kind(world, client);
-    int row = parameter_find(kind, traffic_get_key(world, client));
+    int row = parameter_find(kind, get_load_parameter_name(world, client));
+    assert(row >= 0);
     const struct parameter *parameter = &kind->parameters[row];
     uint64_t current = parameter_get(world, client, (unsigned)row);
     if (current > parameter->maximum) /* The connections are unlimited. */
@@ -58,7 +60,7 @@ static bool traffic_add_scaled(struct text *to, const struct world *world, uint3
     return percent == TRAFFIC_CURRENT || (load > 0 && load <= parameter->maximum);
 }
 
-static void plan_traffic(struct model *model, struct menu *menu, const struct menu_row *row)
+static void plan_traffic_change(struct model *model, struct menu *menu, const struct menu_row *row)
 {
     const struct world *world = model_world(model);
     uint32_t client = component_find(world, menu->component);
@@ -68,7 +70,8 @@ static void plan_traffic(struct model *model, struct menu *menu, const struct me
     text_add(&TEXT(menu->button), tr(model->language, "Apply", "적용"));
 }
 
-static bool choose_traffic(struct model *model, struct menu *menu, const struct menu_row *row)
+static bool prompt_for_custom_traffic(struct model *model, struct menu *menu,
+                                      const struct menu_row *row)
 {
     char line[LINE_BYTES], prefix[40];
     if (row->value != TRAFFIC_OTHER)
@@ -80,25 +83,25 @@ static bool choose_traffic(struct model *model, struct menu *menu, const struct 
     return true;
 }
 
-static void fill_traffic(struct model *model, struct menu *menu)
+static void fill_traffic_menu(struct model *model, struct menu *menu)
 {
     const struct world *world = model_world(model);
     enum language language = model->language;
-    uint32_t client = traffic_find_client(model);
+    uint32_t client = find_traffic_client(model);
     if (!client)
         return;
-    const char *key = traffic_get_key(world, client);
+    const char *key = get_load_parameter_name(world, client);
     text_add(&TEXT(menu->component), name_of(world, client));
     text_add(&TEXT(menu->setting), key);
     text_add(&TEXT(menu->title), tr(language, "Traffic", "트래픽"));
     text_add(&TEXT(menu->tag), menu->component);
     menu->changes_system = true;
-    menu->plan_row = plan_traffic;
-    menu->choose = choose_traffic;
+    menu->plan_row = plan_traffic_change;
+    menu->choose = prompt_for_custom_traffic;
     for (size_t i = 0; i < sizeof traffic_steps / sizeof *traffic_steps; i++) {
         const struct traffic_step *step = &traffic_steps[i];
         char value[MENU_KEY_BYTES] = "";
-        if (!traffic_add_scaled(&TEXT(value), world, client, step->percent))
+        if (!append_scaled_load(&TEXT(value), world, client, step->percent))
             continue;
         if (step->percent <= TRAFFIC_SUGGESTED)
             menu->cursor = menu->count;
@@ -117,5 +120,5 @@ bool menu_has_traffic(const struct model *model)
 
 void menu_open_traffic(struct model *model)
 {
-    menu_open(model, fill_traffic);
+    menu_open(model, fill_traffic_menu);
 }

@@ -1,6 +1,7 @@
 /* Divides the status history among the faults. */
 #include "lab/app/numbers/fault_results.h"
 
+#include <assert.h>
 #include <string.h>
 
 #include "sim/engine/trace.h"
@@ -14,21 +15,24 @@ struct run_samples {
     uint32_t last;
 };
 
-static const struct system_status *sample_at(const struct run_samples *samples, uint32_t index)
+static const struct system_status *get_status_sample(const struct run_samples *samples,
+                                                     uint32_t index)
 {
     static const struct system_status start;
+    assert(index <= samples->last);
     return index == 0               ? &start
            : index == samples->last ? &samples->look->status
                                     : &samples->look->tracks.status.samples[index - 1];
 }
 
 /* A sample from the very instant of a fault may already include its loss. */
-static uint32_t index_before(const struct run_samples *samples, uint64_t time_ns)
+static uint32_t find_sample_index_before(const struct run_samples *samples, uint64_t time_ns)
 {
     return time_ns ? status_history_until(&samples->look->tracks.status, time_ns - 1) : 0;
 }
 
-static int64_t loss_between(const struct system_status *from, const struct system_status *to)
+static int64_t count_lost_between_samples(const struct system_status *from,
+                                          const struct system_status *to)
 {
     int64_t before = from->lost_unit == to->lost_unit ? from->values[STATUS_LOST] : 0;
     return status_is_wrong(to) || to->values[STATUS_LOST] < before
@@ -36,73 +40,78 @@ static int64_t loss_between(const struct system_status *from, const struct syste
                : to->values[STATUS_LOST] - before;
 }
 
-/* Whether deliveries were missed in about the second up to a sample. */
-static bool misses_deliveries(const struct run_samples *samples, uint32_t index)
+/* Returns whether deliveries were missed in about the second up to a sample. */
+static bool has_missed_deliveries(const struct run_samples *samples, uint32_t index)
 {
-    const struct system_status *sample = sample_at(samples, index);
+    const struct system_status *sample = get_status_sample(samples, index);
     return sample->lost_unit == STATUS_DELIVERIES &&
-           loss_between(sample_at(samples, index > 2 ? index - 2 : 0), sample) > 0;
+           count_lost_between_samples(get_status_sample(samples, index > 2 ? index - 2 : 0),
+                                      sample) > 0;
 }
 
-static struct fault_result begin_result(const struct run_samples *samples, const struct news *fault)
+static struct fault_result begin_fault_result(const struct run_samples *samples,
+                                              const struct news *fault)
 {
-    uint32_t base = index_before(samples, fault->time_ns);
+    uint32_t base = find_sample_index_before(samples, fault->time_ns);
     return (struct fault_result){.start_ns = fault->time_ns,
                                  .what = (enum trace_id)fault->what,
                                  .faults = 1,
-                                 .lost = misses_deliveries(samples, base) ? FAULT_UNKNOWN : 0,
-                                 .failed = sample_at(samples, base)->failing ? FAULT_UNKNOWN : 0};
+                                 .lost = has_missed_deliveries(samples, base) ? FAULT_UNKNOWN : 0,
+                                 .failed =
+                                     get_status_sample(samples, base)->failing ? FAULT_UNKNOWN : 0};
 }
 
-static bool shows_harm(const struct run_samples *samples, uint32_t index,
-                       const struct fault_result *result)
+static bool sample_shows_fault_impact(const struct run_samples *samples, uint32_t index,
+                                      const struct fault_result *result)
 {
-    const struct system_status *sample = sample_at(samples, index);
+    const struct system_status *sample = get_status_sample(samples, index);
     return sample->response > STATUS_RESPONDING ||
            (sample->failing && result->failed != FAULT_UNKNOWN) ||
-           (result->lost != FAULT_UNKNOWN && misses_deliveries(samples, index));
+           (result->lost != FAULT_UNKNOWN && has_missed_deliveries(samples, index));
 }
 
 /* A sample describes the second before it, so it must be that much later than the latest fault. */
-static bool overlaps(const struct run_samples *samples, const struct fault_result *result,
-                     uint64_t latest_ns, uint64_t next_ns)
+static bool next_fault_overlaps_result(const struct run_samples *samples,
+                                       const struct fault_result *result, uint64_t latest_ns,
+                                       uint64_t next_ns)
 {
-    uint32_t before = index_before(samples, next_ns);
-    if (sample_at(samples, before)->now_ns < latest_ns + SECOND_NS)
+    uint32_t before = find_sample_index_before(samples, next_ns);
+    if (get_status_sample(samples, before)->now_ns < latest_ns + SECOND_NS)
         return true;
     /* Requests that were stuck in an outage still fail for a moment after the service is back. */
     bool was_down = false;
-    for (uint32_t i = index_before(samples, latest_ns) + 1; i <= before; i++)
-        was_down = was_down || sample_at(samples, i)->response > STATUS_RESPONDING;
-    return was_down ? sample_at(samples, before)->response > STATUS_RESPONDING
-                    : shows_harm(samples, before, result);
+    for (uint32_t i = find_sample_index_before(samples, latest_ns) + 1; i <= before; i++)
+        was_down = was_down || get_status_sample(samples, i)->response > STATUS_RESPONDING;
+    return was_down ? get_status_sample(samples, before)->response > STATUS_RESPONDING
+                    : sample_shows_fault_impact(samples, before, result);
 }
 
 /* Adds up the harm from the first fault to the sample `end`.  `latest_ns` is the last fault. */
-static void finish_result(struct fault_result *result, const struct run_samples *samples,
-                          uint64_t latest_ns, uint32_t end)
+static void finish_fault_result(struct fault_result *result, const struct run_samples *samples,
+                                uint64_t latest_ns, uint32_t end)
 {
-    uint32_t base = index_before(samples, result->start_ns), index = base;
+    uint32_t base = find_sample_index_before(samples, result->start_ns), index = base;
     uint64_t over_ns = latest_ns + HARMLESS_NS;
-    while (index < end && sample_at(samples, index)->now_ns < over_ns) {
-        int64_t before = sample_at(samples, index)->values[STATUS_FAILURES];
-        const struct system_status *sample = sample_at(samples, ++index);
+    while (index < end && get_status_sample(samples, index)->now_ns < over_ns) {
+        int64_t before = get_status_sample(samples, index)->values[STATUS_FAILURES];
+        const struct system_status *sample = get_status_sample(samples, ++index);
         /* The total falls when a client is removed, so only its growth counts. */
         if (result->failed != FAULT_UNKNOWN && sample->values[STATUS_FAILURES] > before)
             result->failed += sample->values[STATUS_FAILURES] - before;
-        if (sample->now_ns >= latest_ns && shows_harm(samples, index, result))
+        if (sample->now_ns >= latest_ns && sample_shows_fault_impact(samples, index, result))
             over_ns = sample->now_ns + RECOVERED_NS;
     }
-    const struct system_status *first = sample_at(samples, base), *over = sample_at(samples, index);
+    const struct system_status *first = get_status_sample(samples, base),
+                               *over = get_status_sample(samples, index);
     /* A lost write may come to light long after the service is back, as when a partition heals. */
-    const struct system_status *last = sample_at(samples, end);
+    const struct system_status *last = get_status_sample(samples, end);
     last = last->lost_unit == STATUS_DELIVERIES ? over : last;
     result->lost_unit = last->lost_unit;
     if (result->lost != FAULT_UNKNOWN)
-        result->lost = loss_between(first, last);
+        result->lost = count_lost_between_samples(first, last);
     result->down_ns = over->down_ns > first->down_ns ? over->down_ns - first->down_ns : 0;
     while (index < end && !result->is_outdated)
-        result->is_outdated = shows_harm(samples, ++index, result);
+        result->is_outdated = sample_shows_fault_impact(samples, ++index, result);
 }
 
 /* One command may cause several events, such as a cut for each link of a partition. */
@@ -123,25 +132,26 @@ int fault_results_take(struct fault_result results[2], const struct look *look, 
             (fault->variant >= 0 && (uint32_t)fault->variant != variant))
             continue;
         /* The history of a variant may begin after the fault. */
-        if (fault->time_ns > SECOND_NS && index_before(&samples, fault->time_ns) == 0)
+        if (fault->time_ns > SECOND_NS && find_sample_index_before(&samples, fault->time_ns) == 0)
             continue;
         if (latest && is_same_fault(latest, fault)) {
             if (fault->what == TRACE_DESTROYED) /* Its power cut comes first. */
                 results[0].what = TRACE_DESTROYED;
-        } else if (latest && overlaps(&samples, results, latest->time_ns, fault->time_ns)) {
+        } else if (latest &&
+                   next_fault_overlaps_result(&samples, results, latest->time_ns, fault->time_ns)) {
             results[0].faults++;
         } else {
             if (latest) {
-                finish_result(results, &samples, latest->time_ns,
-                              index_before(&samples, fault->time_ns));
+                finish_fault_result(results, &samples, latest->time_ns,
+                                    find_sample_index_before(&samples, fault->time_ns));
                 results[1] = results[0];
             }
-            results[0] = begin_result(&samples, fault);
+            results[0] = begin_fault_result(&samples, fault);
             count = latest ? 2 : 1;
         }
         latest = fault;
     }
     if (latest)
-        finish_result(results, &samples, latest->time_ns, samples.last);
+        finish_fault_result(results, &samples, latest->time_ns, samples.last);
     return count;
 }

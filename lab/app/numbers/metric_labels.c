@@ -86,7 +86,7 @@ static const struct {
     {"waiting", {{"waiting for a lock", "락 대기"}}},
 };
 
-static const char *find_label(const char *name, enum language language)
+static const char *find_metric_label_text(const char *name, enum language language)
 {
     for (size_t i = 0; i < sizeof metric_labels / sizeof *metric_labels; i++)
         if (strcmp(metric_labels[i].name, name) == 0)
@@ -95,7 +95,7 @@ static const char *find_label(const char *name, enum language language)
 }
 
 /* The snapshot has no part for a route or the like, so its metrics are found by their name. */
-static const struct metric *find_rule_metric(const char *name)
+static const struct metric *find_rule_metric_by_name(const char *name)
 {
     for (unsigned id = KIND_WORLD; id < KIND_COUNT; id++) {
         int row =
@@ -111,8 +111,8 @@ bool metric_label_add(struct text *to, const struct look *look, const struct met
 {
     bool is_rule = metric->scope == OWNER_COMPONENT && !look_part(look, metric->owner);
     const struct metric *row =
-        is_rule ? find_rule_metric(metric->name) : metric_name_row(look, metric);
-    const char *label = row ? find_label(row->name, language) : NULL;
+        is_rule ? find_rule_metric_by_name(metric->name) : metric_name_row(look, metric);
+    const char *label = row ? find_metric_label_text(row->name, language) : NULL;
     /* A route also counts each outcome that its code names after `return`. */
     bool is_outcome = !row && is_rule;
     if (!label && !is_outcome)

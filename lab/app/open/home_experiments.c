@@ -16,7 +16,7 @@ struct home_experiments *home_experiments_of(const struct model *model)
 }
 
 /* Errors are dropped here, because the lesson reports them when it is opened. */
-static void read_first_tour(struct model *model)
+static void load_first_lesson_tour(struct model *model)
 {
     struct home_experiments *experiments = home_experiments_of(model);
     struct lesson *lesson = home_of(model)->lesson_count ? home_of(model)->lessons[0] : NULL;
@@ -41,7 +41,7 @@ void home_read_experiments(struct model *model)
         experiments->items[experiments->searchable_count++] = experiment;
         experiments->count += i < featured;
     }
-    read_first_tour(model);
+    load_first_lesson_tour(model);
 }
 
 void home_release_experiments(struct model *model)

@@ -13,7 +13,7 @@ struct history_axis {
     uint64_t span_ns;
 };
 
-static const struct chart *find_state_chart(const struct look *look)
+static const struct chart *find_alert_state_chart(const struct look *look)
 {
     for (const struct chart *chart = look->charts; chart < look->charts + look->chart_count;
          chart++)
@@ -25,12 +25,12 @@ static const struct chart *find_state_chart(const struct look *look)
 
 bool alert_history_is_recorded(const struct look *look)
 {
-    return find_state_chart(look) != NULL;
+    return find_alert_state_chart(look) != NULL;
 }
 
 const struct chart *alert_history_find_states(const struct look *look)
 {
-    const struct chart *chart = find_state_chart(look);
+    const struct chart *chart = find_alert_state_chart(look);
     return chart && !chart->hidden ? chart : NULL;
 }
 
@@ -44,26 +44,26 @@ static struct history_axis make_history_axis(const struct stage *stage, const st
                                  (uint64_t)chain_capacity((int64_t)span_ns, (int64_t)look->now_ns)};
 }
 
-static int find_history_column(const struct history_axis *axis, uint64_t time_ns)
+static int convert_time_to_history_column(const struct history_axis *axis, uint64_t time_ns)
 {
     int offset = (int)((double)time_ns / (double)axis->span_ns * axis->columns);
     return axis->first + ui_min(offset, axis->columns - 1);
 }
 
 /* Failures are drawn last, so that they stay visible where several scrapes share a column. */
-static void draw_scrapes(const struct look *look, struct canvas *canvas, int row,
-                         const struct history_axis *axis)
+static void draw_scrape_results(const struct look *look, struct canvas *canvas, int row,
+                                const struct history_axis *axis)
 {
     const struct look_waits *waits = &look->waits;
     for (int failures = 0; failures < 2; failures++)
         for (uint32_t i = 0; i < waits->scrape_count; i++)
             if ((waits->scrapes[i].number == 0) == failures)
-                ui_text(canvas, row, find_history_column(axis, waits->scrapes[i].at_ns), 0,
-                        failures ? STYLE_BAD | STYLE_BOLD : STYLE_GOOD, failures ? "0" : "1");
+                ui_text(canvas, row, convert_time_to_history_column(axis, waits->scrapes[i].at_ns),
+                        0, failures ? STYLE_BAD | STYLE_BOLD : STYLE_GOOD, failures ? "0" : "1");
 }
 
-static void draw_state_bar(struct stage *stage, struct canvas *canvas, struct rect bar,
-                           int64_t state, uint64_t length_ns)
+static void draw_alert_state_bar(struct stage *stage, struct canvas *canvas, struct rect bar,
+                                 int64_t state, uint64_t length_ns)
 {
     const char *length = PRINT("%d s", "%d초", (int)((length_ns + SECOND_NS / 2) / SECOND_NS));
     if (state == ALERT_FIRING)
@@ -81,7 +81,7 @@ static void draw_state_bar(struct stage *stage, struct canvas *canvas, struct re
 static void draw_alert_states(struct stage *stage, const struct look *look, struct canvas *canvas,
                               int row, const struct history_axis *axis, const struct chart *states)
 {
-    int now = find_history_column(axis, look->now_ns);
+    int now = convert_time_to_history_column(axis, look->now_ns);
     ui_repeat(canvas, row, axis->first, now + 1 - axis->first, STYLE_LINE, "─");
     for (uint32_t start = states->first, end; start < states->count; start = end) {
         for (end = start; end < states->count && states->samples[end] == states->samples[start];)
@@ -90,9 +90,10 @@ static void draw_alert_states(struct stage *stage, const struct look *look, stru
         if (states->samples[start] == ALERT_INACTIVE || start_ns >= look->now_ns)
             continue;
         end_ns = end_ns < look->now_ns ? end_ns : look->now_ns;
-        int column = find_history_column(axis, start_ns);
-        struct rect bar = {row, column, 1, ui_max(1, find_history_column(axis, end_ns) - column)};
-        draw_state_bar(stage, canvas, bar, states->samples[start], end_ns - start_ns);
+        int column = convert_time_to_history_column(axis, start_ns);
+        struct rect bar = {row, column, 1,
+                           ui_max(1, convert_time_to_history_column(axis, end_ns) - column)};
+        draw_alert_state_bar(stage, canvas, bar, states->samples[start], end_ns - start_ns);
         ui_parts_add(canvas, bar, NULL, look->waits.alert.name);
     }
 }
@@ -107,7 +108,7 @@ static void draw_notifications(struct stage *stage, unsigned side, struct canvas
             bool pages = news->what == TRACE_PAGED;
             if ((!pages && news->what != TRACE_RESOLVED) || !stage_has_news(stage, side, news))
                 continue;
-            int column = find_history_column(axis, news->time_ns);
+            int column = convert_time_to_history_column(axis, news->time_ns);
             enum style style = (pages ? STYLE_BAD : STYLE_TEXT) | STYLE_BOLD;
             const char *label = pages ? SAY("page", "호출") : "RESOLVED";
             if (!labels) {
@@ -133,15 +134,16 @@ void alert_history_draw(struct stage *stage, unsigned side, struct canvas *canva
     int top = area.row + (area.rows - (ALERT_HISTORY_ROWS - 1) * pitch - 1 + stacks) / 2;
     for (int i = 0; i < ALERT_HISTORY_ROWS; i++)
         ui_text(canvas, top + i * pitch - stacks, area.column, 0, STYLE_MUTED, labels[i]);
-    draw_scrapes(look, canvas, top, &axis);
+    draw_scrape_results(look, canvas, top, &axis);
     draw_alert_states(stage, look, canvas, top + pitch, &axis, states);
     draw_notifications(stage, side, canvas, top + 2 * pitch, &axis);
     if (area.rows < canvas->rows)
         return;
     /* Without the boxes above it, a row in which nothing happens needs a word. */
     if (look->waits.alert.view.state == ALERT_INACTIVE)
-        shape_write_if_blank(canvas, top + pitch, find_history_column(&axis, look->now_ns) + 2,
-                             STYLE_MUTED, "inactive");
+        shape_write_if_blank(canvas, top + pitch,
+                             convert_time_to_history_column(&axis, look->now_ns) + 2, STYLE_MUTED,
+                             "inactive");
     if (!look->waits.alert.view.pages)
         ui_text(canvas, top + 2 * pitch, axis.first, 0, STYLE_TEXT, SAY("silent", "미호출"));
 }

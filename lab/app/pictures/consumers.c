@@ -35,7 +35,7 @@ int64_t consumers_count_messages(const struct look *look, const struct part *cli
     return count < INT32_MAX ? (int64_t)count : 0;
 }
 
-static bool read_consumers(const struct stage *stage, unsigned side, struct consumers *all)
+static bool read_consumer_states(const struct stage *stage, unsigned side, struct consumers *all)
 {
     const struct look *look = stage->looks[side];
     bool has_prefetched = false;
@@ -80,8 +80,8 @@ static struct ui_node make_producer_node(struct stage *stage, const struct consu
     return node;
 }
 
-static struct ui_node make_backlog_node(struct stage *stage, unsigned side,
-                                        const struct consumers *all)
+static struct ui_node make_queue_backlog_node(struct stage *stage, unsigned side,
+                                              const struct consumers *all)
 {
     struct ui_node node = chain_node(stage, side, all->queue, "queue", "RabbitMQ", 34);
     struct ui_box *box = &node.box;
@@ -107,7 +107,7 @@ static struct ui_node make_backlog_node(struct stage *stage, unsigned side,
     return node;
 }
 
-static const char *summarize_consumers(struct stage *stage, const struct consumers *all)
+static const char *format_consumer_summary(struct stage *stage, const struct consumers *all)
 {
     int64_t lost = all->look->status.values[STATUS_LOST];
     if (lost)
@@ -122,7 +122,7 @@ static const char *summarize_consumers(struct stage *stage, const struct consume
 }
 
 /* Returns "250, 240, 0, 0", for a box that has no row for each worker. */
-static const char *list_holdings(struct stage *stage, const struct consumers *all)
+static const char *format_held_message_counts(struct stage *stage, const struct consumers *all)
 {
     const char *list = "";
     for (int i = 0; i < all->count; i++)
@@ -163,27 +163,28 @@ static void draw_consumer_row(struct stage *stage, struct canvas *canvas, struct
 bool consumers_draw_system(struct stage *stage, unsigned side, struct canvas *canvas)
 {
     struct consumers all;
-    if (!read_consumers(stage, side, &all) || (all.count < 2 && !stage->exploring))
+    if (!read_consumer_states(stage, side, &all) || (all.count < 2 && !stage->exploring))
         return false;
     /* In a lower box, the summary would move down to the wire's row. */
     int rows = ui_max(all.count, MIN_CONSUMER_ROWS);
     bool has_rows = canvas->rows >= rows + 3;
     struct ui_node nodes[] = {
         make_producer_node(stage, &all),
-        make_backlog_node(stage, side, &all),
+        make_queue_backlog_node(stage, side, &all),
         {.wire = chain_wire(stage, side, all.running ? NULL : all.list[0].worker,
                             all.running > all.idle),
          .box = {.title = SAY("workers", "워커"),
                  .name = "worker",
                  .border = all.running ? STYLE_TEXT : STYLE_BAD,
-                 .lines = {summarize_consumers(stage, &all)}},
+                 .lines = {format_consumer_summary(stage, &all)}},
          .columns = CONSUMERS_BOX_COLUMNS,
          .extra_rows = has_rows ? rows : 0}};
     if (has_rows) {
         nodes[2].box.min_columns = HOLDING_COLUMNS + 4;
         nodes[2].box.full_columns = CONSUMERS_BOX_COLUMNS - HOLDING_COLUMNS;
     } else if (all.running && !stage->open) {
-        const char *holdings = nodes[2].box.short_lines[1] = list_holdings(stage, &all);
+        const char *holdings = nodes[2].box.short_lines[1] =
+            format_held_message_counts(stage, &all);
         nodes[2].box.lines[1] = PRINT("holding %s", "%s건 보유", holdings);
     }
     if (canvas->rows <= 4) /* Both amounts matter more than a bar. */

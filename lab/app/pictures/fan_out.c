@@ -43,7 +43,8 @@ struct fan_picture {
 
 /* Takes the last two complete samples. An interpolated second would not multiply out: ten posts to
  * ten followers must read as 100 commands. */
-static int64_t fan_get_rate(const struct look *look, const struct part *part, const char *metric)
+static int64_t get_sampled_metric_rate(const struct look *look, const struct part *part,
+                                       const char *metric)
 {
     struct track track;
     int64_t last, previous;
@@ -55,12 +56,12 @@ static int64_t fan_get_rate(const struct look *look, const struct part *part, co
     return has_samples ? (last + previous) / 2 : track.now;
 }
 
-static int64_t fan_get_command_rate(const struct look *look)
+static int64_t get_redis_command_rate(const struct look *look)
 {
-    return fan_get_rate(look, chain_first(look, KIND_STORE), "total_commands_processed");
+    return get_sampled_metric_rate(look, chain_first(look, KIND_STORE), "total_commands_processed");
 }
 
-static void fan_read_lanes(struct fan_picture *fan)
+static void read_consumer_lanes(struct fan_picture *fan)
 {
     const struct look *look = fan->look;
     for (const struct part *part = look->parts; part < look->parts + look->part_count; part++) {
@@ -68,7 +69,7 @@ static void fan_read_lanes(struct fan_picture *fan)
             continue;
         /* A consumer's backlog includes the messages that are still in the broker. */
         int64_t held = look_number(look, part, "backlog") - look_number(look, fan->queue, "ready");
-        struct fan_lane lane = {.rate = fan_get_rate(look, part, "done+done_twice"),
+        struct fan_lane lane = {.rate = get_sampled_metric_rate(look, part, "done+done_twice"),
                                 .waiting = held > 0 ? held : 0,
                                 .prefetch = (int64_t)look_setting(look, part, "prefetch"),
                                 .state = stage_state(fan->stage, fan->side, part)};
@@ -82,7 +83,7 @@ static void fan_read_lanes(struct fan_picture *fan)
     }
 }
 
-static bool fan_read_picture(struct fan_picture *fan, struct stage *stage, unsigned side)
+static bool read_fan_out_state(struct fan_picture *fan, struct stage *stage, unsigned side)
 {
     const struct look *look = stage->looks[side];
     *fan = (struct fan_picture){.stage = stage,
@@ -95,23 +96,23 @@ static bool fan_read_picture(struct fan_picture *fan, struct stage *stage, unsig
                                 .writes = look->fan_out.posts.commands,
                                 .lookups = look->fan_out.reads.commands};
     if (fan->queue)
-        fan_read_lanes(fan);
+        read_consumer_lanes(fan);
     if (stage->baseline)
-        fan->costs_more =
-            4 * fan_get_command_rate(look) > 5 * fan_get_command_rate(stage->baseline->looks[0]);
+        fan->costs_more = 4 * get_redis_command_rate(look) >
+                          5 * get_redis_command_rate(stage->baseline->looks[0]);
     return fan->store && fan->authors && fan->readers;
 }
 
 /* --- The boxes -------------------------------------------------------------------------------- */
 
-static const char *fan_format_post_rate(const struct fan_picture *fan)
+static const char *format_post_rate(const struct fan_picture *fan)
 {
-    int64_t rate = fan_get_rate(fan->look, fan->authors, "acked");
+    int64_t rate = get_sampled_metric_rate(fan->look, fan->authors, "acked");
     return stage_amount(fan->stage, STYLE_STRONG, rate, rate == 1 ? "%s post/s" : "%s posts/s",
                         "초당 글 %s건");
 }
 
-static void fan_add_write_line(const struct fan_picture *fan, struct ui_box *box, int line)
+static void add_writes_per_post_line(const struct fan_picture *fan, struct ui_box *box, int line)
 {
     bool one = fan->writes == 1;
     if (!fan->writes)
@@ -123,7 +124,7 @@ static void fan_add_write_line(const struct fan_picture *fan, struct ui_box *box
                                           one ? "%s write each" : "%s writes each", "쓰기 %s회씩");
 }
 
-static void fan_add_lookup_line(const struct fan_picture *fan, struct ui_box *box, int line)
+static void add_lookups_per_read_line(const struct fan_picture *fan, struct ui_box *box, int line)
 {
     enum style style = fan->costs_more ? STYLE_BAD : STYLE_FLOW;
     bool one = fan->lookups == 1;
@@ -136,46 +137,46 @@ static void fan_add_lookup_line(const struct fan_picture *fan, struct ui_box *bo
         fan->stage, style, fan->lookups, one ? "%s lookup each" : "%s lookups each", "읽기 %s회씩");
 }
 
-static struct ui_box fan_make_box(const struct fan_picture *fan, const struct part *part,
-                                  const char *name, const char *title)
+static struct ui_box make_fan_out_box(const struct fan_picture *fan, const struct part *part,
+                                      const char *name, const char *title)
 {
     return chain_node(fan->stage, fan->side, part, name, title, 0).box;
 }
 
-static struct ui_box fan_make_authors(const struct fan_picture *fan)
+static struct ui_box make_authors_box(const struct fan_picture *fan)
 {
     struct stage *stage = fan->stage;
-    struct ui_box box = fan_make_box(fan, fan->authors, "authors", SAY("authors", "작성자"));
-    box.lines[0] = fan_format_post_rate(fan);
-    fan_add_write_line(fan, &box, 1);
+    struct ui_box box = make_fan_out_box(fan, fan->authors, "authors", SAY("authors", "작성자"));
+    box.lines[0] = format_post_rate(fan);
+    add_writes_per_post_line(fan, &box, 1);
     return box;
 }
 
-static struct ui_box fan_make_readers(const struct fan_picture *fan)
+static struct ui_box make_readers_box(const struct fan_picture *fan)
 {
     struct stage *stage = fan->stage;
-    struct ui_box box = fan_make_box(fan, fan->readers, "readers", SAY("readers", "독자"));
-    int64_t rate = fan_get_rate(fan->look, fan->readers, "acked");
+    struct ui_box box = make_fan_out_box(fan, fan->readers, "readers", SAY("readers", "독자"));
+    int64_t rate = get_sampled_metric_rate(fan->look, fan->readers, "acked");
     box.lines[0] = stage_amount(stage, STYLE_STRONG, rate, rate == 1 ? "%s read/s" : "%s reads/s",
                                 "초당 조회 %s건");
-    fan_add_lookup_line(fan, &box, 1);
+    add_lookups_per_read_line(fan, &box, 1);
     return box;
 }
 
 /* Each dot is a key that one post writes or, with pull, that one read looks up. */
-static struct ui_box fan_make_feeds(const struct fan_picture *fan)
+static struct ui_box make_feeds_box(const struct fan_picture *fan)
 {
     struct stage *stage = fan->stage;
     bool pulls = !fan->queue && fan->lookups > fan->writes;
     int64_t keys = pulls ? fan->lookups : fan->writes;
-    struct ui_box box = fan_make_box(fan, fan->store, "feeds",
-                                     pulls ? SAY("authors' post lists", "작성자별 글 목록")
-                                           : SAY("followers' feeds", "팔로워별 피드"));
+    struct ui_box box = make_fan_out_box(fan, fan->store, "feeds",
+                                         pulls ? SAY("authors' post lists", "작성자별 글 목록")
+                                               : SAY("followers' feeds", "팔로워별 피드"));
     enum style style = metric_is_hidden(fan->look, fan->store, "total_commands_processed")
                            ? STYLE_YOU
                        : fan->costs_more ? STYLE_BAD
                                          : STYLE_STRONG;
-    int64_t rate = fan_get_command_rate(fan->look);
+    int64_t rate = get_redis_command_rate(fan->look);
     box.lines[0] = stage_amount(stage, style, rate, "%s Redis commands/s", "초당 Redis 명령 %s개");
     box.short_lines[0] = stage_amount(stage, style, rate, "%s commands/s", "초당 명령 %s개");
     /* A single row of dots would become a bar, which looks like a utilization. */
@@ -186,23 +187,23 @@ static struct ui_box fan_make_feeds(const struct fan_picture *fan)
                                     .unit = pulls ? SAY(" authors", "명") : SAY(" feeds", "개")};
     } else if (fan->queue &&
                stage->recorded) { /* Only a comparison of designs needs the cost of a read. */
-        fan_add_lookup_line(fan, &box, 1);
+        add_lookups_per_read_line(fan, &box, 1);
     }
     return box;
 }
 
-static struct ui_box fan_make_queue(const struct fan_picture *fan)
+static struct ui_box make_post_queue_box(const struct fan_picture *fan)
 {
     struct stage *stage = fan->stage;
-    struct ui_box box = fan_make_box(fan, fan->queue, "queue", SAY("queue", "큐"));
+    struct ui_box box = make_fan_out_box(fan, fan->queue, "queue", SAY("queue", "큐"));
     int64_t ready = look_number(fan->look, fan->queue, "ready");
-    box.lines[0] = fan_format_post_rate(fan);
+    box.lines[0] = format_post_rate(fan);
     if (!stage->open)
         box.lines[1] = stage_amount(stage, STYLE_WARN, ready, "%s waiting", "%s건 대기");
     return box;
 }
 
-static struct ui_box fan_make_consumers(const struct fan_picture *fan)
+static struct ui_box make_consumers_box(const struct fan_picture *fan)
 {
     struct stage *stage = fan->stage;
     struct ui_box box = {.title = SAY("consumers", "컨슈머"), .name = "consumers"};
@@ -219,7 +220,8 @@ static struct ui_box fan_make_consumers(const struct fan_picture *fan)
 
 /* --- The consumers' lanes --------------------------------------------------------------------- */
 
-static const char *fan_format_lane(struct stage *stage, const struct fan_lane *lane, int columns)
+static const char *format_consumer_lane_status(struct stage *stage, const struct fan_lane *lane,
+                                               int columns)
 {
     const char *rate = styled_count(stage, lane->rate, STYLE_STRONG);
     if (lane->state)
@@ -233,8 +235,8 @@ static const char *fan_format_lane(struct stage *stage, const struct fan_lane *l
 }
 
 /* The posts of a prefetch buffer line up from the right, behind the post that is in progress. */
-static void fan_draw_buffer(struct canvas *canvas, int row, int end, int slots,
-                            const struct fan_lane *lane)
+static void draw_prefetch_buffer(struct canvas *canvas, int row, int end, int slots,
+                                 const struct fan_lane *lane)
 {
     int64_t capacity = lane->prefetch ? lane->prefetch - 1 : chain_capacity(slots, lane->waiting);
     slots = capacity < slots ? (int)capacity : slots;
@@ -248,7 +250,7 @@ static void fan_draw_buffer(struct canvas *canvas, int row, int end, int slots,
 }
 
 /* Leaves out healthy lanes, from the last one, until at most `max` remain. */
-static void fan_drop_lanes(struct fan_picture *fan, int max)
+static void drop_excess_consumer_lanes(struct fan_picture *fan, int max)
 {
     for (int i = fan->lane_count - 1; i >= 0 && fan->lane_count > max; i--) {
         if (fan->lanes[i].is_stuck || fan->lanes[i].state)
@@ -261,7 +263,7 @@ static void fan_drop_lanes(struct fan_picture *fan, int max)
 }
 
 /* Each consumer has a row. Without so many rows, the consumers share the first one. */
-static void fan_draw_lanes(const struct fan_picture *fan, struct rect area)
+static void draw_consumer_lanes(const struct fan_picture *fan, struct rect area)
 {
     bool has_rows = area.rows >= fan->lane_count;
     int text = area.columns >= FAN_LANE_COLUMNS + 10 ? FAN_LANE_COLUMNS : FAN_SHORT_LANE_COLUMNS;
@@ -273,8 +275,9 @@ static void fan_draw_lanes(const struct fan_picture *fan, struct rect area)
         if (has_rows && fan->stage->open)
             column = area.column;
         else if (has_rows)
-            fan_draw_buffer(fan->canvas, row, column, (area.columns - width) / 2, lane);
-        ui_text(fan->canvas, row, column, 0, STYLE_MUTED, fan_format_lane(fan->stage, lane, width));
+            draw_prefetch_buffer(fan->canvas, row, column, (area.columns - width) / 2, lane);
+        ui_text(fan->canvas, row, column, 0, STYLE_MUTED,
+                format_consumer_lane_status(fan->stage, lane, width));
     }
 }
 
@@ -289,7 +292,7 @@ struct fan_wires {
     uint32_t idle_rows; /* A bit for each branch that carries nothing. */
 };
 
-static const char *fan_pick_junction(const struct fan_wires *wires, int row)
+static const char *pick_wire_junction_glyph(const struct fan_wires *wires, int row)
 {
     bool is_first = row == wires->area.row, is_last = row == wires->area.row + wires->area.rows - 1;
     if (row == wires->stem)
@@ -299,7 +302,7 @@ static const char *fan_pick_junction(const struct fan_wires *wires, int row)
     return is_first ? "╭" : is_last ? "╰" : "├";
 }
 
-static void fan_draw_wires(struct canvas *canvas, const struct fan_wires *wires)
+static void draw_branching_wires(struct canvas *canvas, const struct fan_wires *wires)
 {
     const struct rect area = wires->area;
     if (area.rows < 2) {
@@ -317,18 +320,18 @@ static void fan_draw_wires(struct canvas *canvas, const struct fan_wires *wires)
         if (!wires->merges || row == wires->stem)
             ui_wire(canvas, row, junction + 1, area.columns - left - 1,
                     wires->merges ? &wires->wire : &branch);
-        ui_text(canvas, row, junction, 0, STYLE_LINE, fan_pick_junction(wires, row));
+        ui_text(canvas, row, junction, 0, STYLE_LINE, pick_wire_junction_glyph(wires, row));
     }
 }
 
-static struct ui_wire fan_make_wire(const struct fan_picture *fan, const struct part *client)
+static struct ui_wire make_wire_to_redis(const struct fan_picture *fan, const struct part *client)
 {
     return chain_wire(fan->stage, fan->side, fan->store,
-                      fan_get_rate(fan->look, client, "acked") > 0);
+                      get_sampled_metric_rate(fan->look, client, "acked") > 0);
 }
 
 /* Gives each command a branch, as far as the rows inside the box allow. */
-static void fan_spread_wires(struct fan_wires *wires, struct rect box, int64_t commands)
+static void set_wire_branch_rows(struct fan_wires *wires, struct rect box, int64_t commands)
 {
     int rows = commands < box.rows - 2 ? (int)commands : box.rows - 2;
     wires->area.row = wires->stem - (rows - 1) / 2;
@@ -337,14 +340,14 @@ static void fan_spread_wires(struct fan_wires *wires, struct rect box, int64_t c
 
 /* --- The layouts ------------------------------------------------------------------------------ */
 
-static void fan_draw_row(const struct fan_picture *fan)
+static void draw_horizontal_fan_out(const struct fan_picture *fan)
 {
     struct canvas *canvas = fan->canvas;
     bool is_wide = canvas->columns >= FAN_WIDE_COLUMNS;
     int side = is_wide ? 26 : 21, gap = is_wide ? 8 : 6;
-    struct ui_box left = fan->queue ? fan_make_queue(fan) : fan_make_authors(fan);
-    struct ui_box middle = fan->queue ? fan_make_consumers(fan) : fan_make_feeds(fan);
-    struct ui_box right = fan->queue ? fan_make_feeds(fan) : fan_make_readers(fan);
+    struct ui_box left = fan->queue ? make_post_queue_box(fan) : make_authors_box(fan);
+    struct ui_box middle = fan->queue ? make_consumers_box(fan) : make_feeds_box(fan);
+    struct ui_box right = fan->queue ? make_feeds_box(fan) : make_readers_box(fan);
     int rows =
         ui_min(canvas->rows, fan->queue ? 2 + !fan->stage->open + fan->lane_count : FAN_MAX_ROWS);
     int left_columns = fan->queue ? side - 3 : side, side_rows = ui_min(rows, 4);
@@ -356,14 +359,15 @@ static void fan_draw_row(const struct fan_picture *fan)
     ui_box(canvas, (struct rect){side_row, canvas->columns - side, side_rows, side}, &right);
     struct fan_wires in = {.area = {.column = left_columns, .columns = gap},
                            .stem = stem,
-                           .wire = fan_make_wire(fan, fan->authors)};
+                           .wire = make_wire_to_redis(fan, fan->authors)};
     struct fan_wires out = {.area = {.column = center.column + center.columns, .columns = gap},
                             .stem = stem,
                             .merges = true,
-                            .wire = fan_make_wire(fan, fan->queue ? fan->authors : fan->readers)};
+                            .wire =
+                                make_wire_to_redis(fan, fan->queue ? fan->authors : fan->readers)};
     if (!fan->queue) {
-        fan_spread_wires(&in, center, fan->writes);
-        fan_spread_wires(&out, center, fan->lookups);
+        set_wire_branch_rows(&in, center, fan->writes);
+        set_wire_branch_rows(&out, center, fan->lookups);
     } else if (free.rows >= fan->lane_count && stem >= free.row) {
         in.area.row = out.area.row = free.row;
         in.area.rows = out.area.rows = fan->lane_count;
@@ -374,13 +378,13 @@ static void fan_draw_row(const struct fan_picture *fan)
         in.idle_rows |= (uint32_t)(is_full || lane->state) << i;
         out.idle_rows |= (uint32_t)(lane->state != NULL) << i;
     }
-    fan_draw_lanes(fan, free);
-    fan_draw_wires(canvas, &in);
-    fan_draw_wires(canvas, &out);
+    draw_consumer_lanes(fan, free);
+    draw_branching_wires(canvas, &in);
+    draw_branching_wires(canvas, &out);
 }
 
 /* Draws a box as a single row of text. */
-static void fan_draw_line(const struct fan_picture *fan, int row, struct ui_box box)
+static void draw_box_as_text_row(const struct fan_picture *fan, int row, struct ui_box box)
 {
     struct stage *stage = fan->stage;
     int columns = fan->canvas->columns, room = columns - ui_width(box.title) - 1;
@@ -391,7 +395,7 @@ static void fan_draw_line(const struct fan_picture *fan, int row, struct ui_box 
     ui_parts_add(fan->canvas, (struct rect){row, 0, 1, columns}, box.name, box.component);
 }
 
-static void fan_draw_arrows(const struct fan_picture *fan, int row, int64_t commands)
+static void draw_command_arrows(const struct fan_picture *fan, int row, int64_t commands)
 {
     int columns = fan->canvas->columns, max = (columns - 3) / 2;
     int count = commands < max ? (int)commands : max;
@@ -400,25 +404,25 @@ static void fan_draw_arrows(const struct fan_picture *fan, int row, int64_t comm
 }
 
 /* With fewer than five rows, each box is a line, and a fourth row shows the lanes or the fan. */
-static void fan_draw_list(const struct fan_picture *fan)
+static void draw_fan_out_as_text_rows(const struct fan_picture *fan)
 {
     int row = 0;
     bool has_spare = fan->canvas->rows > 3, pulls = fan->lookups > fan->writes;
-    fan_draw_line(fan, row++, fan->queue ? fan_make_queue(fan) : fan_make_authors(fan));
+    draw_box_as_text_row(fan, row++, fan->queue ? make_post_queue_box(fan) : make_authors_box(fan));
     if (has_spare && !fan->queue && !pulls)
-        fan_draw_arrows(fan, row++, fan->writes);
-    fan_draw_line(fan, row++, fan->queue ? fan_make_consumers(fan) : fan_make_feeds(fan));
+        draw_command_arrows(fan, row++, fan->writes);
+    draw_box_as_text_row(fan, row++, fan->queue ? make_consumers_box(fan) : make_feeds_box(fan));
     if (has_spare && fan->queue)
-        fan_draw_lanes(fan, (struct rect){row++, 2, 1, fan->canvas->columns - 2});
+        draw_consumer_lanes(fan, (struct rect){row++, 2, 1, fan->canvas->columns - 2});
     else if (has_spare && pulls)
-        fan_draw_arrows(fan, row++, fan->lookups);
-    fan_draw_line(fan, row, fan->queue ? fan_make_feeds(fan) : fan_make_readers(fan));
+        draw_command_arrows(fan, row++, fan->lookups);
+    draw_box_as_text_row(fan, row, fan->queue ? make_feeds_box(fan) : make_readers_box(fan));
 }
 
-static void fan_draw_column(const struct fan_picture *fan)
+static void draw_vertical_fan_out(const struct fan_picture *fan)
 {
     struct canvas *canvas = fan->canvas;
-    struct ui_box middle = fan->queue ? fan_make_consumers(fan) : fan_make_feeds(fan);
+    struct ui_box middle = fan->queue ? make_consumers_box(fan) : make_feeds_box(fan);
     int rows = ui_min(canvas->rows, FAN_MAX_ROWS), arrows = !fan->queue && rows >= 7;
     int box_rows = rows - 2 - 2 * arrows;
     if (fan->queue) { /* The lanes have a row each, or they share one. */
@@ -427,40 +431,41 @@ static void fan_draw_column(const struct fan_picture *fan)
             ui_min(box_rows, others + (box_rows >= others + fan->lane_count ? fan->lane_count : 1));
     }
     int below = 1 + arrows + box_rows;
-    fan_draw_line(fan, 0, fan->queue ? fan_make_queue(fan) : fan_make_authors(fan));
-    fan_draw_lanes(
+    draw_box_as_text_row(fan, 0, fan->queue ? make_post_queue_box(fan) : make_authors_box(fan));
+    draw_consumer_lanes(
         fan, ui_box(canvas, (struct rect){1 + arrows, 0, box_rows, canvas->columns}, &middle));
-    fan_draw_line(fan, below + arrows, fan->queue ? fan_make_feeds(fan) : fan_make_readers(fan));
+    draw_box_as_text_row(fan, below + arrows,
+                         fan->queue ? make_feeds_box(fan) : make_readers_box(fan));
     if (arrows) {
-        fan_draw_arrows(fan, 1, fan->writes);
-        fan_draw_arrows(fan, below, fan->lookups);
+        draw_command_arrows(fan, 1, fan->writes);
+        draw_command_arrows(fan, below, fan->lookups);
     }
 }
 
-static void fan_draw_picture(struct stage *stage, unsigned side, struct canvas *canvas)
+static void draw_fan_out_picture(struct stage *stage, unsigned side, struct canvas *canvas)
 {
     struct fan_picture fan;
-    if (!fan_read_picture(&fan, stage, side) || canvas->rows < 3) {
+    if (!read_fan_out_state(&fan, stage, side) || canvas->rows < 3) {
         picture_map.draw(stage, side, canvas);
         return;
     }
     fan.canvas = canvas;
-    fan_drop_lanes(&fan, ui_max(FAN_MIN_LANES, canvas->rows - 3));
+    drop_excess_consumer_lanes(&fan, ui_max(FAN_MIN_LANES, canvas->rows - 3));
     if (canvas->columns >= FAN_MIN_COLUMNS)
-        fan_draw_row(&fan);
+        draw_horizontal_fan_out(&fan);
     else if (canvas->rows >= 5)
-        fan_draw_column(&fan);
+        draw_vertical_fan_out(&fan);
     else
-        fan_draw_list(&fan);
+        draw_fan_out_as_text_rows(&fan);
 }
 
-static bool fan_count_tally(struct stage *stage, unsigned side, struct tally *tally)
+static bool get_fan_out_result_figure(struct stage *stage, unsigned side, struct tally *tally)
 {
     struct fan_picture fan;
-    if (stage->now.question->form != QUESTION_CHOICE || !fan_read_picture(&fan, stage, side))
+    if (stage->now.question->form != QUESTION_CHOICE || !read_fan_out_state(&fan, stage, side))
         return false;
     *tally = (struct tally){.known = true,
-                            .number = fan.queue ? fan.waiting : fan_get_command_rate(fan.look),
+                            .number = fan.queue ? fan.waiting : get_redis_command_rate(fan.look),
                             .words = fan.queue ? SAY("posts waiting", "건 대기 중")
                                                : SAY("Redis commands/s", "개 (초당 Redis 명령)"),
                             .style = fan.waiting ? STYLE_WARN : STYLE_STRONG};
@@ -468,4 +473,4 @@ static bool fan_count_tally(struct stage *stage, unsigned side, struct tally *ta
 }
 
 const struct picture picture_fan_out = {
-    .name = "fan-out", .draw = fan_draw_picture, .count = fan_count_tally};
+    .name = "fan-out", .draw = draw_fan_out_picture, .count = get_fan_out_result_figure};

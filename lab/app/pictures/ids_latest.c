@@ -1,6 +1,7 @@
 /* Lists the latest IDs in the order of their commits, with a lane for each database. */
 #include "lab/app/pictures/ids_latest.h"
 
+#include <assert.h>
 #include <inttypes.h>
 
 #include "lab/app/pictures/endpoints.h"
@@ -25,7 +26,7 @@ struct id_lanes {
     int start, end; /* The IDs are drawn between these columns. */
 };
 
-static const char *id_format(struct stage *stage, const struct look_ids *ids, int64_t key)
+static const char *format_generated_id(struct stage *stage, const struct look_ids *ids, int64_t key)
 {
     if (!ids->is_snowflake || key < 0)
         return stage_print(stage, "%" PRId64, key);
@@ -34,27 +35,27 @@ static const char *id_format(struct stage *stage, const struct look_ids *ids, in
                        key % SNOWFLAKE_WORKER_UNIT);
 }
 
-static const char *id_counter_state(const struct stage *stage, unsigned side)
+static const char *get_id_counter_state(const struct stage *stage, unsigned side)
 {
     const struct look *look = stage->looks[side];
     return stage_state(stage, side, look_part_id(look, look->ids.counter));
 }
 
 /* Why would turn boxes into rows without their IDs, so it gets none. */
-static bool id_lanes_are_boxed(const struct stage *stage, unsigned side,
+static bool are_id_lanes_boxed(const struct stage *stage, unsigned side,
                                const struct canvas *canvas)
 {
     return (!stage->bare || stage->open) && canvas->columns >= ID_BOXES_MIN_COLUMNS &&
            canvas->rows > (int)stage->looks[side]->ids.source_count * ID_LANE_ROWS;
 }
 
-static const char *id_describe_list(struct stage *stage, unsigned side, const struct canvas *canvas,
-                                    int columns)
+static const char *format_id_list_caption(struct stage *stage, unsigned side,
+                                          const struct canvas *canvas, int columns)
 {
     const struct look *look = stage->looks[side];
-    const char *state = id_counter_state(stage, side);
+    const char *state = get_id_counter_state(stage, side);
     /* Without boxes, nothing else shows that the counter is down. */
-    if (state && !id_lanes_are_boxed(stage, side, canvas))
+    if (state && !are_id_lanes_boxed(stage, side, canvas))
         return UI_FIT(columns, stage_print(stage, UI_BAD_BOLD("%s %s"),
                                            look_part_id(look, look->ids.counter)->name, state));
     if (stage->open)
@@ -69,12 +70,12 @@ static const char *id_describe_list(struct stage *stage, unsigned side, const st
 }
 
 /* Draws the shared counter left of the lanes, with a wire to each of them. */
-static void id_counter_draw(struct stage *stage, unsigned side, struct canvas *canvas,
-                            const struct id_lanes *lanes)
+static void draw_shared_id_counter(struct stage *stage, unsigned side, struct canvas *canvas,
+                                   const struct id_lanes *lanes)
 {
     const struct look *look = stage->looks[side];
     const struct part *counter = look_part_id(look, look->ids.counter);
-    const char *state = id_counter_state(stage, side);
+    const char *state = get_id_counter_state(stage, side);
     const int top = lanes->rows[0] - 1;
     const int bottom = lanes->rows[look->ids.source_count - 1] + 2;
     ui_box(canvas, (struct rect){top, 0, bottom - top, ID_COUNTER_COLUMNS},
@@ -92,11 +93,12 @@ static void id_counter_draw(struct stage *stage, unsigned side, struct canvas *c
 }
 
 /* The sources were found from the route's last line upwards, so the last one is drawn first. */
-static struct id_lanes id_lanes_draw(struct stage *stage, unsigned side, struct canvas *canvas)
+static struct id_lanes draw_database_lanes(struct stage *stage, unsigned side,
+                                           struct canvas *canvas)
 {
     const struct look *look = stage->looks[side];
     const int count = (int)look->ids.source_count;
-    const bool boxed = id_lanes_are_boxed(stage, side, canvas);
+    const bool boxed = are_id_lanes_boxed(stage, side, canvas);
     const bool has_counter = boxed && look_part_id(look, look->ids.counter);
     const int left = has_counter ? ID_COUNTER_COLUMNS + ID_COUNTER_WIRE_COLUMNS : 0;
     const int pitch = boxed ? ID_LANE_ROWS : 1;
@@ -120,14 +122,15 @@ static struct id_lanes id_lanes_draw(struct stage *stage, unsigned side, struct 
                                                          state ? STYLE_BAD : STYLE_STRONG, name));
     }
     if (has_counter)
-        id_counter_draw(stage, side, canvas, &lanes);
+        draw_shared_id_counter(stage, side, canvas, &lanes);
     return lanes;
 }
 
 void ids_latest_draw(struct stage *stage, unsigned side, struct canvas *canvas, int legend_end)
 {
     const struct look_ids *ids = &stage->looks[side]->ids;
-    const struct id_lanes lanes = id_lanes_draw(stage, side, canvas);
+    assert(ids->source_count > 1 && ids->source_count <= IDS_MAX_SOURCES);
+    const struct id_lanes lanes = draw_database_lanes(stage, side, canvas);
     const int last = (int)ids->source_count - 1;
     int starts[ID_CLASSES] = {0};
     int end = lanes.end;
@@ -135,11 +138,12 @@ void ids_latest_draw(struct stage *stage, unsigned side, struct canvas *canvas, 
     /* Long IDs in different lanes overlap, so that a narrow list still has several of them. */
     const int max_step = ui_max(ID_MIN_STEP_COLUMNS, (lanes.end - lanes.start) / ID_WANTED_COUNT);
     ui_right(canvas, 0, canvas->columns, STYLE_MUTED,
-             id_describe_list(stage, side, canvas, canvas->columns - legend_end));
+             format_id_list_caption(stage, side, canvas, canvas->columns - legend_end));
     for (int i = IDS_LATEST - 1; i >= 0 && ids->latest[i].present; i--) {
         const struct id_sample *id = &ids->latest[i];
         const struct id_look *look = &id_looks[id->id_class];
-        const char *text = stage_print(stage, "%s%s", look->prefix, id_format(stage, ids, id->key));
+        const char *text =
+            stage_print(stage, "%s%s", look->prefix, format_generated_id(stage, ids, id->key));
         end = ui_min(end, lane_ends[id->source]);
         if (end - ui_width(text) < lanes.start)
             break;

@@ -1,15 +1,18 @@
 /* The one setting that a component's box shows in the sandbox. */
 #include "lab/app/pictures/map_layout.h"
 
+#include <assert.h>
 #include <string.h>
 
 #include "lab/session/snapshot/look_settings.h"
 
 /* Returns the word of a parameter that is a choice, as the real program spells it. */
-static const char *format_choice(const struct map_box *box, const char *parameter)
+static const char *format_choice_parameter(const struct map_box *box, const char *parameter)
 {
     const struct kind *kind = catalog[box->part->kind];
-    const char *word = kind->parameters[parameter_find(kind, parameter)].named;
+    int index = parameter_find(kind, parameter);
+    assert(index >= 0);
+    const char *word = kind->parameters[index].named;
     for (uint64_t i = look_setting(box->look, box->part, parameter); i > 0; i--)
         word += strcspn(word, "|") + 1;
     return stage_print(box->stage, "%.*s", (int)strcspn(word, "|"), word);
@@ -25,11 +28,11 @@ static bool is_master_of_replicas(const struct map_box *box)
 }
 
 /* Redis restarts from the AOF if it has one, so the snapshot rules then do not matter. */
-static void add_persistence(const struct map_box *box)
+static void add_persistence_mode_line(const struct map_box *box)
 {
     const char *mode = "RDB", *short_mode = "RDB";
     if (look_setting(box->look, box->part, "appendonly")) {
-        mode = stage_print(box->stage, "AOF %s", format_choice(box, "appendfsync"));
+        mode = stage_print(box->stage, "AOF %s", format_choice_parameter(box, "appendfsync"));
         short_mode = "AOF";
     } else if (look_setting(box->look, box->part, "save") == TEXT_SETTING_EMPTIED) {
         mode = tr(box->language, "no persistence", "영속화 없음");
@@ -48,9 +51,9 @@ void map_add_main_setting(const struct map_box *box)
     const struct part *part = box->part;
     uint64_t max_connections = look_setting(box->look, part, "maxConnections");
     if (part->kind == KIND_STORE)
-        add_persistence(box);
+        add_persistence_mode_line(box);
     else if (part->kind == KIND_BALANCER)
-        map_line_add(box, STYLE_CODE, NULL, format_choice(box, "policy"), NULL);
+        map_line_add(box, STYLE_CODE, NULL, format_choice_parameter(box, "policy"), NULL);
     else if (part->kind == KIND_CLIENT && !look_setting(box->look, part, "keepalive"))
         map_line_add(box, STYLE_CODE, NULL, tr(box->language, "no keep-alive", "keep-alive 끔"),
                      NULL);

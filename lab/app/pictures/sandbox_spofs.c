@@ -1,6 +1,7 @@
 /* Finds the single points of failure in the background. See sandbox_spofs.h. */
 #include "lab/app/pictures/sandbox_spofs.h"
 
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -77,6 +78,7 @@ bool spof_marks_search_slice(struct model *model)
     /* Other screens, such as Find the limit, need the time for their own work. */
     if (!marks->search || !(model->screen->shows & SHOWS_WORLD))
         return false;
+    assert(marks->recipe && marks->result && !marks->has_failed);
     spof_search_runs(marks->search, &done_before);
     enum spof_step step = spof_search_step(marks->search, TASK_EVENTS, &marks->error);
     spof_search_runs(marks->search, &done);

@@ -1,6 +1,7 @@
 /* Draws the sandbox's system as a picture or as the diagram. See sandbox_view.h. */
 #include "lab/app/pictures/sandbox_view.h"
 
+#include <assert.h>
 #include <string.h>
 
 #include "lab/app/model/variants.h"
@@ -24,7 +25,7 @@ static struct sandbox_view *get_sandbox_view(const struct model *model)
     return model_state(model, &type);
 }
 
-static bool shows_kept_picture(const struct model *model)
+static bool is_kept_picture_shown(const struct model *model)
 {
     const struct sandbox_view *view = get_sandbox_view(model);
     return view->kept.picture && !view->shows_diagram;
@@ -85,12 +86,12 @@ int sandbox_measure_system(struct stage *stage, int columns, int max_rows,
 {
     const struct map_options diagram = make_diagram_options(options);
     int note_rows = spof_marks_are_on(stage->model);
-    if (shows_kept_picture(stage->model))
+    if (is_kept_picture_shown(stage->model))
         return ui_min(max_rows, KEPT_PICTURE_ROWS);
     return map_height(stage, columns, max_rows - note_rows, &diagram) + note_rows;
 }
 
-static bool select_picture_box(void *user, struct ui_box *box)
+static bool highlight_box_if_selected(void *user, struct ui_box *box)
 {
     const char *const *selected = user;
     if (*selected && box->component)
@@ -103,12 +104,13 @@ static void draw_kept_picture(struct stage *stage, struct canvas *canvas, struct
 {
     static struct ui_parts parts; /* It is too large for the web page's stack. */
     const struct kept_picture *kept = &get_sandbox_view(stage->model)->kept;
+    assert(kept->picture);
     const struct picture *picture = stage->picture;
     const char *unit = stage->unit;
     struct canvas part;
     if (!ui_part_begin(&part, canvas, area))
         return;
-    parts = (struct ui_parts){.edit = select_picture_box, .user = (void *)&selected};
+    parts = (struct ui_parts){.edit = highlight_box_if_selected, .user = (void *)&selected};
     part.parts = &parts;
     stage->picture = kept->picture;
     stage->unit = kept->unit ? kept->unit : unit;
@@ -136,7 +138,7 @@ void sandbox_draw_system(struct stage *stage, struct canvas *canvas, struct rect
                          const struct map_options *options)
 {
     const struct map_options diagram = make_diagram_options(options);
-    if (shows_kept_picture(stage->model)) {
+    if (is_kept_picture_shown(stage->model)) {
         draw_kept_picture(stage, canvas, area, options->selected);
         return;
     }
@@ -152,38 +154,38 @@ void sandbox_draw_system(struct stage *stage, struct canvas *canvas, struct rect
 
 /* --- Keys ------------------------------------------------------------------------------------- */
 
-static bool shows_one_system(const struct model *model)
+static bool is_single_system_shown(const struct model *model)
 {
     return look_has_process(&model->look) && (!twins_exist(model) || model->twins.large);
 }
 
 static bool has_kept_picture(const struct model *model)
 {
-    return get_sandbox_view(model)->kept.picture && shows_one_system(model);
+    return get_sandbox_view(model)->kept.picture && is_single_system_shown(model);
 }
 
-static void switch_sandbox_view(struct model *model)
+static void toggle_picture_and_diagram(struct model *model)
 {
-    get_sandbox_view(model)->shows_diagram = shows_kept_picture(model);
+    get_sandbox_view(model)->shows_diagram = is_kept_picture_shown(model);
     model->redraw = true;
 }
 
-static const char *name_other_view(const struct model *model, uint32_t scroll_most)
+static const char *get_view_toggle_label(const struct model *model, uint32_t scroll_most)
 {
     (void)scroll_most;
-    return shows_kept_picture(model) ? NULL : tr(model->language, "picture", "그림");
+    return is_kept_picture_shown(model) ? NULL : tr(model->language, "picture", "그림");
 }
 
 static bool can_mark_spofs(const struct model *model)
 {
-    return shows_one_system(model) && look_user(&model->look) && !model->ports_open;
+    return is_single_system_shown(model) && look_user(&model->look) && !model->ports_open;
 }
 
 static void toggle_spof_marks(struct model *model)
 {
     if (!spof_marks_are_on(model))
         spof_marks_start(model);
-    else if (!shows_kept_picture(model))
+    else if (!is_kept_picture_shown(model))
         spof_marks_clear(model);
     get_sandbox_view(model)->shows_diagram = true;
     model->redraw = true;
@@ -192,9 +194,9 @@ static void toggle_spof_marks(struct model *model)
 const struct action sandbox_picture_keys[] = {{"d",
                                                ON_LINE,
                                                {"diagram", "구성도"},
-                                               .call = switch_sandbox_view,
+                                               .call = toggle_picture_and_diagram,
                                                .here = has_kept_picture,
-                                               .says = name_other_view},
+                                               .says = get_view_toggle_label},
                                               {0}};
 
 const struct action sandbox_spof_keys[] = {

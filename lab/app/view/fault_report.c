@@ -6,7 +6,8 @@
 #include "sim/engine/trace.h"
 
 /* The Korean subject includes its particle, which depends on the last syllable. */
-static const char *fault_subject(struct stage *stage, const struct fault_result *result)
+static const char *format_fault_sentence_subject(struct stage *stage,
+                                                 const struct fault_result *result)
 {
     static const struct {
         enum trace_id what;
@@ -29,8 +30,8 @@ static const char *fault_subject(struct stage *stage, const struct fault_result 
 }
 
 /* Ends a sentence with the previous fault's figure, unless that is FAULT_UNKNOWN. */
-static const char *end_sentence(struct stage *stage, const char *sentence, int64_t previous,
-                                const char *unit)
+static const char *end_sentence_with_previous_value(struct stage *stage, const char *sentence,
+                                                    int64_t previous, const char *unit)
 {
     if (previous == FAULT_UNKNOWN)
         return stage_print(stage, "%s.", sentence);
@@ -38,7 +39,7 @@ static const char *end_sentence(struct stage *stage, const char *sentence, int64
                        sentence, stage_count(stage, previous), unit);
 }
 
-static bool stores_data(const struct look *look)
+static bool has_acknowledged_writes(const struct look *look)
 {
     for (uint32_t i = 0; i < look->part_count; i++)
         if (look->parts[i].kept.acked > 0)
@@ -47,7 +48,7 @@ static bool stores_data(const struct look *look)
 }
 
 /* A promotion or a healed partition may still reveal a loss. */
-static bool awaits_recovery(const struct look *look)
+static bool is_recovery_pending(const struct look *look)
 {
     for (const struct part *part = look->parts; part < look->parts + look->part_count; part++)
         if (part_keeps(part) && (!part->up || part->paused))
@@ -59,8 +60,8 @@ static bool awaits_recovery(const struct look *look)
 }
 
 /* Returns NULL if the system has nothing to lose, or if the loss is hidden or unknown. */
-static const char *loss_sentence(struct stage *stage, const struct fault_result *result,
-                                 const struct fault_result *previous)
+static const char *format_loss_sentence(struct stage *stage, const struct fault_result *result,
+                                        const struct fault_result *previous)
 {
     static const char *const units[][3] = {
         [STATUS_WRITES] = {"writes", "write", "쓰기"},
@@ -70,9 +71,9 @@ static const char *loss_sentence(struct stage *stage, const struct fault_result 
     enum language language = stage->model->language;
     if (look->status.hidden[STATUS_LOST] || result->lost == FAULT_UNKNOWN ||
         result->lost_unit >= STATUS_LOST_UPDATES ||
-        (!result->lost && result->lost_unit != STATUS_DELIVERIES && !stores_data(look)))
+        (!result->lost && result->lost_unit != STATUS_DELIVERIES && !has_acknowledged_writes(look)))
         return NULL;
-    const char *subject = fault_subject(stage, result);
+    const char *subject = format_fault_sentence_subject(stage, result);
     const char *unit = units[result->lost_unit][language == LANGUAGE_KO ? 2 : result->lost == 1];
     const char *count = stage_print(stage, UI_BAD_BOLD("%s"), stage_count(stage, result->lost));
     const char *sentence;
@@ -80,7 +81,7 @@ static const char *loss_sentence(struct stage *stage, const struct fault_result 
         sentence = stage_print(stage, "%s %s %s건이 유실되었습니다", subject, unit, count);
     else if (result->lost)
         sentence = stage_print(stage, "%s lost %s %s", subject, count, unit);
-    else if (awaits_recovery(look))
+    else if (is_recovery_pending(look))
         sentence =
             stage_print(stage, tr(language, "%s lost no %s so far", "%s 유실된 %s: 현재까지 0건"),
                         subject, unit);
@@ -88,11 +89,11 @@ static const char *loss_sentence(struct stage *stage, const struct fault_result 
         sentence =
             stage_print(stage, tr(language, "%s lost no %s", "%s 유실된 %s: 0건"), subject, unit);
     bool comparable = previous && (previous->lost_unit == result->lost_unit || !previous->lost);
-    return end_sentence(stage, sentence, comparable ? previous->lost : FAULT_UNKNOWN,
-                        tr(language, "", "건"));
+    return end_sentence_with_previous_value(
+        stage, sentence, comparable ? previous->lost : FAULT_UNKNOWN, tr(language, "", "건"));
 }
 
-static bool hides_downtime(const struct stage *stage)
+static bool is_downtime_hidden(const struct stage *stage)
 {
     const struct look *look = stage->looks[0];
     for (const struct part *part = look->parts; part < look->parts + look->part_count; part++)
@@ -103,8 +104,8 @@ static bool hides_downtime(const struct stage *stage)
 }
 
 /* The simulator judges downtime in whole seconds.  The report's first sentence names the fault. */
-static const char *downtime_sentence(struct stage *stage, const struct fault_result *result,
-                                     const struct fault_result *previous, bool is_first)
+static const char *format_downtime_sentence(struct stage *stage, const struct fault_result *result,
+                                            const struct fault_result *previous, bool is_first)
 {
     enum language language = stage->model->language;
     const char *seconds = stage_count(stage, result->down_ns / (int64_t)SECOND_NS);
@@ -112,23 +113,25 @@ static const char *downtime_sentence(struct stage *stage, const struct fault_res
         is_first ? stage_print(stage,
                                tr(language, "%s caused %s s of downtime",
                                   "%s 발생한 다운타임은 %s초입니다"),
-                               fault_subject(stage, result), seconds)
+                               format_fault_sentence_subject(stage, result), seconds)
                  : stage_print(stage, tr(language, "Downtime: %s s", "다운타임: %s초"), seconds);
-    return end_sentence(stage, sentence,
-                        previous ? previous->down_ns / (int64_t)SECOND_NS : FAULT_UNKNOWN,
-                        tr(language, " s", "초"));
+    return end_sentence_with_previous_value(
+        stage, sentence, previous ? previous->down_ns / (int64_t)SECOND_NS : FAULT_UNKNOWN,
+        tr(language, " s", "초"));
 }
 
-static const char *failures_sentence(struct stage *stage, const struct fault_result *result,
-                                     const struct fault_result *previous)
+static const char *format_failed_requests_sentence(struct stage *stage,
+                                                   const struct fault_result *result,
+                                                   const struct fault_result *previous)
 {
     enum language language = stage->model->language;
     if (stage->looks[0]->status.hidden[STATUS_FAILURES] || result->failed == FAULT_UNKNOWN)
         return "";
-    return end_sentence(stage,
-                        stage_print(stage, tr(language, "Failed requests: %s", "실패한 요청: %s건"),
-                                    stage_count(stage, result->failed)),
-                        previous ? previous->failed : FAULT_UNKNOWN, tr(language, "", "건"));
+    return end_sentence_with_previous_value(
+        stage,
+        stage_print(stage, tr(language, "Failed requests: %s", "실패한 요청: %s건"),
+                    stage_count(stage, result->failed)),
+        previous ? previous->failed : FAULT_UNKNOWN, tr(language, "", "건"));
 }
 
 struct fault_report fault_report_take(struct stage *stage, int columns)
@@ -139,14 +142,14 @@ struct fault_report fault_report_take(struct stage *stage, int columns)
     if (count == 0 || results[0].is_outdated || !look_user(stage->looks[0]))
         return (struct fault_report){.lines = {"", ""}};
     const struct fault_result *previous = count > 1 ? &results[1] : NULL;
-    const char *loss = loss_sentence(stage, results, previous);
+    const char *loss = format_loss_sentence(stage, results, previous);
     /* A chat is down only while its users are disconnected, so a zero would contradict its loss. */
     bool misleads =
         results[0].lost_unit == STATUS_DELIVERIES && results[0].down_ns < (int64_t)SECOND_NS;
-    const char *downtime = misleads || hides_downtime(stage)
+    const char *downtime = misleads || is_downtime_hidden(stage)
                                ? NULL
-                               : downtime_sentence(stage, results, previous, !loss);
-    const char *failures = failures_sentence(stage, results, previous);
+                               : format_downtime_sentence(stage, results, previous, !loss);
+    const char *failures = format_failed_requests_sentence(stage, results, previous);
     if (!loss && !downtime)
         return (struct fault_report){.lines = {"", ""}};
     const char *second = failures;

@@ -1,6 +1,7 @@
 /* Builds a stepper's world, adds the two clients and holds the routes. See build_race.h. */
 #include "lab/course/experiment/build_race.h"
 
+#include <assert.h>
 #include <string.h>
 
 #include "lab/base/errors.h"
@@ -38,14 +39,14 @@ const struct experiment_invariant *experiment_get_invariant(const struct experim
     return NULL;
 }
 
-static bool place_error(struct error *error, uint32_t line)
+static bool fail_at_source_line(struct error *error, uint32_t line)
 {
     error->line = line;
     error->column = 1;
     return false;
 }
 
-static bool apply_edits(struct session *session, const char *edits, struct error *error)
+static bool apply_learner_edits(struct session *session, const char *edits, struct error *error)
 {
     for (const char *at = edits; *at; at += strcspn(at, "\n") + 1) {
         char line[RACE_EDITS_BYTES] = "";
@@ -57,15 +58,17 @@ static bool apply_edits(struct session *session, const char *edits, struct error
 }
 
 /* A worker's route starts with a message, and a scheduled one with its timer. */
-static bool starts_by_itself(const struct world *world, uint32_t process, const char *route)
+static bool route_starts_without_client(const struct world *world, uint32_t process,
+                                        const char *route)
 {
     const char *scheduled = parameter_text_by_name(world, process, "scheduled");
     return component_at(world, process)->kind == KIND_WORKER || strcmp(scheduled, route) == 0;
 }
 
-static bool add_request(struct race *race, const struct experiment_request *line,
-                        struct error *error)
+static bool add_race_request(struct race *race, const struct experiment_request *line,
+                             struct error *error)
 {
+    assert(line->side >= 0 && line->side < RACE_SIDES);
     struct race_request *request = &race->requests[line->side];
     const struct world *world = session_variant(race->start, 0)->world;
     const char *client = line->side ? "request-b" : "request-a";
@@ -75,7 +78,7 @@ static bool add_request(struct race *race, const struct experiment_request *line
                                      .is_retry = line->is_retry};
     if (!request->route || component_at(world, request->route)->kind != KIND_ROUTE)
         return error_set(error, ERROR_RACE_ROUTE, 0, line->route);
-    if (process && starts_by_itself(world, process, line->route)) {
+    if (process && route_starts_without_client(world, process, line->route)) {
         request->process = process;
         request->is_retry = false;
         return true;
@@ -90,31 +93,32 @@ static bool add_request(struct race *race, const struct experiment_request *line
     return true;
 }
 
-static bool add_requests(struct race *race, const struct experiment *experiment,
-                         const struct experiment_plan *plan, struct error *error)
+static bool add_race_requests(struct race *race, const struct experiment *experiment,
+                              const struct experiment_plan *plan, struct error *error)
 {
     if (!session_line(race->start, "machine " CLIENT_HOST, error))
-        return place_error(error, experiment->requests[0].line);
+        return fail_at_source_line(error, experiment->requests[0].line);
     for (int side = 0; side < RACE_SIDES; side++) {
         const struct experiment_request *line = experiment_find_request(experiment, plan, side);
         if (!line)
             error_set(error, ERROR_RACE_MISSING, 0, side ? "request B" : "request A");
-        if (!line || !add_request(race, line, error))
-            return place_error(error, line ? line->line : experiment->requests[0].line);
+        if (!line || !add_race_request(race, line, error))
+            return fail_at_source_line(error, line ? line->line : experiment->requests[0].line);
     }
     for (int side = 0; side < RACE_SIDES; side++)
         hold_start(session_variant(race->start, 0)->world, race->requests[side].route);
     return true;
 }
 
-static bool add_moves(struct race *race, const struct experiment *experiment,
-                      const struct race_version *version, struct error *error)
+static bool add_actions_as_race_moves(struct race *race, const struct experiment *experiment,
+                                      const struct race_version *version, struct error *error)
 {
     for (int i = 0; i < experiment->action_count; i++) {
         const struct experiment_action *action = &experiment->actions[i];
         if (!set_has(version->actions, i) ||
             !plan_meets_filter(experiment, &version->plan, EXPERIMENT_NONE, &action->when))
             continue;
+        assert(race->move_count < RACE_MOVES);
         struct race_move *move = &race->moves[race->move_count++];
         *move = (struct race_move){.key = action->key[0],
                                    .during = action->during,
@@ -125,30 +129,31 @@ static bool add_moves(struct race *race, const struct experiment *experiment,
         experiment_append_commands(&commands, experiment, &version->plan, i);
         if (commands.cut) {
             error_set(error, ERROR_EXPLORE_LONG, 0, GROUPED(sizeof move->commands));
-            return place_error(error, action->line);
+            return fail_at_source_line(error, action->line);
         }
         if (move->condition &&
             !session_holds(race->start, move->condition, &(bool){false}, &(struct value){0}, error))
-            return place_error(error, action->line);
+            return fail_at_source_line(error, action->line);
     }
     return true;
 }
 
-static bool add_invariants(struct race *race, const struct experiment *experiment,
-                           const struct experiment_plan *plan, struct error *error)
+static bool add_race_invariants(struct race *race, const struct experiment *experiment,
+                                const struct experiment_plan *plan, struct error *error)
 {
     for (const struct experiment_invariant *invariant;
          (invariant = experiment_get_invariant(experiment, plan, race->invariant_count));) {
         const struct experiment_condition *condition = &invariant->condition;
+        assert(race->invariant_count < RACE_INVARIANTS);
         race->invariants[race->invariant_count++] =
             (struct race_invariant){condition->text, condition->line};
         if (!session_holds(race->start, condition->text, &(bool){false}, &(struct value){0}, error))
-            return place_error(error, condition->line);
+            return fail_at_source_line(error, condition->line);
     }
     if (race->invariant_count)
         return true;
     error_set(error, ERROR_RACE_MISSING, 0, "invariant");
-    return place_error(error, experiment->invariants[0].condition.line);
+    return fail_at_source_line(error, experiment->invariants[0].condition.line);
 }
 
 bool experiment_build_race(struct race *race, const struct experiment *experiment,
@@ -159,13 +164,13 @@ bool experiment_build_race(struct race *race, const struct experiment *experimen
         experiment_run_open(&run, experiment, &version->plan, (struct session_options){0});
     *race = (struct race){.start = run.session, .settle_ns = experiment->settle_ns};
     *error = run.result.error;
-    if (!is_built || !apply_edits(race->start, version->edits, error) ||
-        !add_requests(race, experiment, &version->plan, error))
+    if (!is_built || !apply_learner_edits(race->start, version->edits, error) ||
+        !add_race_requests(race, experiment, &version->plan, error))
         return false;
     experiment_run_advance(&run, experiment->warm_up_ns, 0);
     *error = run.result.error;
-    if (error->id || !add_moves(race, experiment, version, error) ||
-        !add_invariants(race, experiment, &version->plan, error))
+    if (error->id || !add_actions_as_race_moves(race, experiment, version, error) ||
+        !add_race_invariants(race, experiment, &version->plan, error))
         return false;
     *error = (struct error){0};
     return true;

@@ -55,7 +55,7 @@ static void keep_first_error(struct error *kept, const struct error *error, uint
     kept->column = 1;
 }
 
-static void note_valid_names(struct experiment_check *check, struct experiment_run *run)
+static void record_valid_references(struct experiment_check *check, struct experiment_run *run)
 {
     const struct experiment *experiment = check->experiment;
     const struct world *world = session_variant(run->session, 0)->world;
@@ -80,8 +80,8 @@ static void note_valid_names(struct experiment_check *check, struct experiment_r
 }
 
 /* The caller closes the race's session. */
-static bool check_race_build(struct experiment_check *check, struct race *race,
-                             const struct race_version *version)
+static bool build_race_or_report_error(struct experiment_check *check, struct race *race,
+                                       const struct race_version *version)
 {
     struct error error;
     bool is_built = experiment_build_race(race, check->experiment, version, &error);
@@ -90,21 +90,21 @@ static bool check_race_build(struct experiment_check *check, struct race *race,
     return is_built;
 }
 
-static void check_build(struct experiment_check *check, const struct experiment_plan *plan)
+static void check_plan_builds(struct experiment_check *check, const struct experiment_plan *plan)
 {
     struct experiment_run run = {.experiment = check->experiment, .plan = *plan};
     if (experiment_is_stepper(check->experiment)) {
         struct race race;
-        bool is_built = check_race_build(
+        bool is_built = build_race_or_report_error(
             check, &race, &(struct race_version){.plan = *plan, .actions = UINT32_MAX});
         run.session = race.start;
         if (is_built)
-            note_valid_names(check, &run);
+            record_valid_references(check, &run);
         session_close(race.start);
         return;
     }
     if (experiment_run_open(&run, check->experiment, plan, (struct session_options){0}))
-        note_valid_names(check, &run);
+        record_valid_references(check, &run);
     else
         report_mistake(check, &run.result.error, plan);
     session_close(run.session);
@@ -136,9 +136,9 @@ static void report_unusable_action(struct experiment_check *check, int action)
 }
 
 /* Calls `visit` for each value, with the other settings at their defaults. */
-static void visit_each_value(struct experiment_check *check,
-                             void (*visit)(struct experiment_check *check,
-                                           const struct experiment_plan *plan))
+static void visit_each_setting_value(struct experiment_check *check,
+                                     void (*visit)(struct experiment_check *check,
+                                                   const struct experiment_plan *plan))
 {
     const struct experiment *experiment = check->experiment;
     visit(check, &experiment->defaults);
@@ -158,7 +158,7 @@ static void visit_each_value(struct experiment_check *check,
 static void check_all_builds(struct experiment_check *check)
 {
     const struct experiment *experiment = check->experiment;
-    visit_each_value(check, check_build);
+    visit_each_setting_value(check, check_plan_builds);
     if (check->count)
         return;
     for (int i = 0; i < experiment->probe_count; i++)
@@ -190,8 +190,8 @@ bool experiment_check_builds(const struct experiment *experiment, enum language 
 /* --- Runs ------------------------------------------------------------------------------------- */
 
 /* The caller closes the session. */
-static bool check_run(struct experiment_check *check, const struct experiment_plan *plan,
-                      struct experiment_run *run)
+static bool run_plan_or_report_error(struct experiment_check *check,
+                                     const struct experiment_plan *plan, struct experiment_run *run)
 {
     if (experiment_run_open(run, check->experiment, plan, (struct session_options){0}))
         experiment_run_advance(run, plan_get_end_ns(check->experiment, plan), 0);
@@ -201,9 +201,9 @@ static bool check_run(struct experiment_check *check, const struct experiment_pl
     return !run->result.error.id;
 }
 
-static struct order_counts search_all_orders(struct experiment_check *check,
-                                             const struct race *race,
-                                             const struct experiment_plan *plan)
+static struct order_counts search_all_execution_orders(struct experiment_check *check,
+                                                       const struct race *race,
+                                                       const struct experiment_plan *plan)
 {
     struct order_search *search = order_search_open(race, ORDER_SEARCH_LIMIT);
     while (order_search_play_next(search))
@@ -215,18 +215,19 @@ static struct order_counts search_all_orders(struct experiment_check *check,
     return counts;
 }
 
-static void check_value_orders(struct experiment_check *check, const struct experiment_plan *plan)
+static void check_all_execution_orders(struct experiment_check *check,
+                                       const struct experiment_plan *plan)
 {
     struct race race;
-    if (check_race_build(check, &race,
-                         &(struct race_version){.plan = *plan, .actions = UINT32_MAX}))
-        search_all_orders(check, &race, plan);
+    if (build_race_or_report_error(check, &race,
+                                   &(struct race_version){.plan = *plan, .actions = UINT32_MAX}))
+        search_all_execution_orders(check, &race, plan);
     session_close(race.start);
 }
 
 /* Each fault comes half a settle period after the warm-up, when the system is under load. */
-static void check_value_with_faults(struct experiment_check *check,
-                                    const struct experiment_plan *values)
+static void check_plan_with_each_fault(struct experiment_check *check,
+                                       const struct experiment_plan *values)
 {
     const struct experiment *experiment = check->experiment;
     for (int action = EXPERIMENT_NONE; action < experiment->action_count; action++) {
@@ -234,20 +235,21 @@ static void check_value_with_faults(struct experiment_check *check,
         struct experiment_run run;
         if (action != EXPERIMENT_NONE)
             plan_add_fault(&plan, action, experiment->warm_up_ns + experiment->settle_ns / 2);
-        check_run(check, &plan, &run);
+        run_plan_or_report_error(check, &plan, &run);
         session_close(run.session);
     }
 }
 
-static void report_stop(struct experiment_check *check, const struct experiment_stop *stop,
-                        struct error *error)
+static void report_tour_stop_error(struct experiment_check *check,
+                                   const struct experiment_stop *stop, struct error *error)
 {
     error->line = stop->line;
     report_mistake(check, error, &stop->plan);
 }
 
-static void check_expects(struct experiment_check *check, const struct experiment_stop *stop,
-                          struct session *session)
+static void check_tour_stop_expectations(struct experiment_check *check,
+                                         const struct experiment_stop *stop,
+                                         struct session *session)
 {
     struct error error = {0};
     for (int i = 0; i < stop->expect_count; i++) {
@@ -265,20 +267,22 @@ static void check_expects(struct experiment_check *check, const struct experimen
     }
 }
 
-static void check_stop(struct experiment_check *check, const struct experiment_stop *stop)
+static void check_timed_tour_stop(struct experiment_check *check,
+                                  const struct experiment_stop *stop)
 {
     struct experiment_run run;
     struct error error = {0};
-    bool ran = check_run(check, &stop->plan, &run);
+    bool ran = run_plan_or_report_error(check, &stop->plan, &run);
     if (ran && run.result.skipped && !error_set(&error, ERROR_EXPLORE_SKIPPED, 0, NULL))
-        report_stop(check, stop, &error);
+        report_tour_stop_error(check, stop, &error);
     if (ran)
-        check_expects(check, stop, run.session);
+        check_tour_stop_expectations(check, stop, run.session);
     session_close(run.session);
 }
 
-static void check_stop_order(struct experiment_check *check, const struct experiment_stop *stop,
-                             const struct race *race, const char *order)
+static void check_tour_stop_execution_order(struct experiment_check *check,
+                                            const struct experiment_stop *stop,
+                                            const struct race *race, const char *order)
 {
     struct race_run *run = xcalloc(1, sizeof *run);
     struct error error = {0};
@@ -289,26 +293,27 @@ static void check_stop_order(struct experiment_check *check, const struct experi
     else if (run->outcome == ORDER_UNFINISHED)
         error_set(&error, ERROR_RACE_UNFINISHED, 0, NULL);
     if (error.id)
-        report_stop(check, stop, &error);
+        report_tour_stop_error(check, stop, &error);
     else
-        check_expects(check, stop, run->session);
+        check_tour_stop_expectations(check, stop, run->session);
     race_run_close(run);
     free(run);
 }
 
 /* The stop has only the moves that its lesson shows at first. Its expects apply to its own order,
  * or else to the shortest win. */
-static void check_stepper_stop(struct experiment_check *check, const struct experiment_tour *tour,
-                               const struct experiment_stop *stop)
+static void check_stepper_tour_stop(struct experiment_check *check,
+                                    const struct experiment_tour *tour,
+                                    const struct experiment_stop *stop)
 {
     const struct race_version version = {.plan = stop->plan,
                                          .actions = ~(tour->later.actions | tour->hidden.actions)};
     struct order_counts counts = {0};
     struct error error = {0};
     struct race race;
-    bool is_built = check_race_build(check, &race, &version);
+    bool is_built = build_race_or_report_error(check, &race, &version);
     if (is_built && (stop->is_challenge || stop->is_safe))
-        counts = search_all_orders(check, &race, &stop->plan);
+        counts = search_all_execution_orders(check, &race, &stop->plan);
     if (is_built && stop->is_challenge && !counts.broken)
         error_set(&error, ERROR_RACE_NO_WIN, 0, NULL);
     else if (is_built && stop->is_safe &&
@@ -317,25 +322,27 @@ static void check_stepper_stop(struct experiment_check *check, const struct expe
     else if (is_built && !stop->order && !stop->is_challenge && stop->expect_count)
         error_set(&error, ERROR_EXPLORE_ORDER, 0, "tour expect", "tour stop \"...\" play=ORDER");
     if (error.id)
-        report_stop(check, stop, &error);
+        report_tour_stop_error(check, stop, &error);
     else if (is_built && (stop->order || stop->is_challenge))
-        check_stop_order(check, stop, &race, stop->order ? stop->order : counts.shortest_broken);
+        check_tour_stop_execution_order(check, stop, &race,
+                                        stop->order ? stop->order : counts.shortest_broken);
     session_close(race.start);
 }
 
-static void check_tour(struct experiment_check *check, const struct experiment_tour *tour)
+static void check_tour_stops(struct experiment_check *check, const struct experiment_tour *tour)
 {
     for (int i = 0; i < tour->stop_count; i++)
         if (experiment_is_stepper(check->experiment))
-            check_stepper_stop(check, tour, &tour->stops[i]);
+            check_stepper_tour_stop(check, tour, &tour->stops[i]);
         else
-            check_stop(check, &tour->stops[i]);
+            check_timed_tour_stop(check, &tour->stops[i]);
 }
 
 /* Frees the experiment, which is NULL if it could not be read. With a `tour`, the experiment is a
  * built-in one that has been checked already, so only that tour is run. */
-static uint32_t check_experiment(struct experiment_check *check, struct experiment *experiment,
-                                 const struct experiment_tour *tour, const char *why)
+static uint32_t check_and_free_experiment(struct experiment_check *check,
+                                          struct experiment *experiment,
+                                          const struct experiment_tour *tour, const char *why)
 {
     if (!experiment) {
         if (why[0])
@@ -345,12 +352,13 @@ static uint32_t check_experiment(struct experiment_check *check, struct experime
     check->experiment = experiment;
     check_all_builds(check);
     if (!check->count && !tour)
-        visit_each_value(check, experiment_is_stepper(experiment) ? check_value_orders
-                                                                  : check_value_with_faults);
+        visit_each_setting_value(check, experiment_is_stepper(experiment)
+                                            ? check_all_execution_orders
+                                            : check_plan_with_each_fault);
     bool can_run = check->count == 0;
     for (int i = 0; can_run && i < experiment->tour_count; i++)
         if (!tour || tour == &experiment->tours[i])
-            check_tour(check, &experiment->tours[i]);
+            check_tour_stops(check, &experiment->tours[i]);
     experiment_free(experiment);
     return check->count;
 }
@@ -365,8 +373,8 @@ uint32_t experiment_check_lesson(const char *folder, enum language language,
     struct experiment *experiment =
         lesson ? experiment_open_lesson(lesson, &tour, language, &TEXT(why)) : NULL;
     lesson_close(lesson);
-    return check_experiment(&check, experiment, experiment && experiment->is_built_in ? tour : NULL,
-                            why);
+    return check_and_free_experiment(&check, experiment,
+                                     experiment && experiment->is_built_in ? tour : NULL, why);
 }
 
 uint32_t experiment_check_file(const char *path, enum language language, experiment_report *report,
@@ -380,5 +388,5 @@ uint32_t experiment_check_file(const char *path, enum language language, experim
             ? experiment_parse(path, source, SIZE_MAX, language, &TEXT(why))
             : NULL;
     free(source);
-    return check_experiment(&check, experiment, NULL, why);
+    return check_and_free_experiment(&check, experiment, NULL, why);
 }

@@ -1,7 +1,7 @@
 /*
  * An experiment: a world, the settings and faults that a learner may try on it, and what is
- * measured. docs/contributing/lessons.md describes the lines. In the code a setting is a `control`, and a fault
- * is an `action`, as in the file.
+ * measured. docs/contributing/lessons.md describes the lines. In the code a setting is a `control`,
+ * and a fault is an `action`, as in the file.
  */
 #ifndef LAB_COURSE_EXPERIMENT_EXPERIMENT_H
 #define LAB_COURSE_EXPERIMENT_EXPERIMENT_H

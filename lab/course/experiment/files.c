@@ -72,9 +72,9 @@ struct experiment *experiment_open_built_in(const char *name, enum language lang
     return experiment;
 }
 
-static void append_front_error(struct text *why, const struct lesson *lesson,
-                               const struct error_code *id, const char *word,
-                               enum language language)
+static void append_front_matter_error(struct text *why, const struct lesson *lesson,
+                                      const struct error_code *id, const char *word,
+                                      enum language language)
 {
     const struct lesson_text *text = &lesson->text[LANGUAGE_EN];
     struct error error;
@@ -107,7 +107,7 @@ struct experiment *experiment_open_lesson(const struct lesson *lesson,
                                       lesson_script_built(lesson->world), language, why);
     }
     if (!experiment && !why->used)
-        append_front_error(why, lesson, ERROR_EXPLORE_UNKNOWN, name, language);
+        append_front_matter_error(why, lesson, ERROR_EXPLORE_UNKNOWN, name, language);
     if (!experiment)
         return NULL;
     bool is_named = text_list_next(&words, tour_name, sizeof tour_name);
@@ -115,16 +115,16 @@ struct experiment *experiment_open_lesson(const struct lesson *lesson,
             : experiment->tour_count ? &experiment->tours[0]
                                      : NULL;
     if (is_named && !*tour) {
-        append_front_error(why, lesson, ERROR_EXPLORE_TOUR, tour_name, language);
+        append_front_matter_error(why, lesson, ERROR_EXPLORE_TOUR, tour_name, language);
         experiment_free(experiment);
         return NULL;
     }
     return experiment;
 }
 
-static struct experiment *open_lesson_folder(const char *folder,
-                                             const struct experiment_tour **tour,
-                                             enum language language, struct text *why)
+static struct experiment *open_experiment_in_lesson_folder(const char *folder,
+                                                           const struct experiment_tour **tour,
+                                                           enum language language, struct text *why)
 {
     struct lesson *lesson = lesson_open(folder, language, why);
     struct experiment *experiment =
@@ -151,7 +151,7 @@ struct experiment *experiment_open_named(const char *word, bool trusted,
         place = places_look_up(word, &shelf);
     const char *path = is_path ? word : place;
     if (path && (shelf == SHELF_LESSONS || (is_path && file_type_of(path) == FILE_TYPE_FOLDER))) {
-        experiment = open_lesson_folder(path, tour, language, why);
+        experiment = open_experiment_in_lesson_folder(path, tour, language, why);
     } else if (path && (is_path || shelf == SHELF_WORLDS)) {
         experiment = open_experiment_file(path, language, why);
     } else if (!experiment && !why->used) {

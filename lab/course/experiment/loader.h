@@ -55,7 +55,7 @@ const char *loader_take_option(struct experiment_loader *loader, const char *key
 bool loader_take_hint(struct experiment_loader *loader, struct words *hint);
 /* Reads `"Label" [ko="Label"]`. Without `ko=`, both languages get the same label. */
 bool loader_take_label(struct experiment_loader *loader, struct words *label);
-/* The same for sentences. Their {placeholders} may name the rows of the control `tab`. */
+/* Reads sentences likewise. Their {placeholders} may name the rows of the control `tab`. */
 bool loader_take_text(struct experiment_loader *loader, int tab, struct experiment_text *text);
 bool loader_take_view(struct experiment_loader *loader, const char *word, const char **view);
 /* Read `CONTROL:VALUE,...` and `CONTROL,...` into a filter. */

@@ -25,17 +25,19 @@ bool plan_has_control(const struct experiment *experiment, const struct experime
                              &experiment->controls[control].when);
 }
 
-static bool is_value_typed(const struct experiment *experiment, const struct experiment_plan *plan,
-                           int control)
+static bool is_chosen_value_typed_number(const struct experiment *experiment,
+                                         const struct experiment_plan *plan, int control)
 {
     return experiment->controls[control].values[plan->values[control]].is_typed;
 }
 
-static bool has_same_value(const struct experiment *experiment, const struct experiment_plan *a,
-                           const struct experiment_plan *b, int control)
+static bool plans_have_same_value(const struct experiment *experiment,
+                                  const struct experiment_plan *a, const struct experiment_plan *b,
+                                  int control)
 {
     return a->values[control] == b->values[control] &&
-           (!is_value_typed(experiment, a, control) || a->numbers[control] == b->numbers[control]);
+           (!is_chosen_value_typed_number(experiment, a, control) ||
+            a->numbers[control] == b->numbers[control]);
 }
 
 bool plan_has_same_faults(const struct experiment_plan *a, const struct experiment_plan *b)
@@ -51,7 +53,7 @@ bool plan_equals(const struct experiment *experiment, const struct experiment_pl
                  const struct experiment_plan *b)
 {
     for (int i = 0; i < experiment->control_count; i++)
-        if (plan_has_control(experiment, a, i) && !has_same_value(experiment, a, b, i))
+        if (plan_has_control(experiment, a, i) && !plans_have_same_value(experiment, a, b, i))
             return false;
     return plan_has_same_faults(a, b);
 }
@@ -59,7 +61,8 @@ bool plan_equals(const struct experiment *experiment, const struct experiment_pl
 bool plan_is_complete(const struct experiment *experiment, const struct experiment_plan *plan)
 {
     for (int i = 0; i < experiment->control_count; i++)
-        if (plan_has_control(experiment, plan, i) && is_value_typed(experiment, plan, i) &&
+        if (plan_has_control(experiment, plan, i) &&
+            is_chosen_value_typed_number(experiment, plan, i) &&
             plan->numbers[i] == EXPERIMENT_NO_NUMBER)
             return false;
     return true;
@@ -67,6 +70,7 @@ bool plan_is_complete(const struct experiment *experiment, const struct experime
 
 bool plan_add_fault(struct experiment_plan *plan, int action, uint64_t time_ns)
 {
+    assert(plan->fault_count >= 0 && plan->fault_count <= EXPERIMENT_FAULTS);
     if (plan->fault_count == EXPERIMENT_FAULTS)
         return false;
     int index = plan->fault_count++;
@@ -122,6 +126,7 @@ bool plan_choose_value(const struct experiment *experiment, struct experiment_pl
                        int control, const char *value, struct error *error)
 {
     const struct experiment_control *owner = &experiment->controls[control];
+    assert(owner->value_count > 0);
     const struct experiment_value *last = &owner->values[owner->value_count - 1];
     int index = experiment_find_value(owner, value);
     int64_t number;
@@ -155,8 +160,8 @@ int plan_read_action(const struct experiment *experiment, const char *key, struc
     return EXPERIMENT_NONE;
 }
 
-static bool read_fault(const struct experiment *experiment, struct experiment_plan *plan,
-                       const char *key, const char *time, struct error *error)
+static bool parse_and_add_fault(const struct experiment *experiment, struct experiment_plan *plan,
+                                const char *key, const char *time, struct error *error)
 {
     int action = plan_read_action(experiment, key, error);
     uint64_t time_ns;
@@ -181,7 +186,7 @@ bool plan_apply_word(const struct experiment *experiment, struct experiment_plan
         return error_set(error, ERROR_EXPLORE_WORD, 0, word);
     text_add_bytes(&TEXT(name), word, bytes);
     if (word[bytes] == '@')
-        return read_fault(experiment, plan, name, word + bytes + 1, error);
+        return parse_and_add_fault(experiment, plan, name, word + bytes + 1, error);
     *control = plan_read_control(experiment, name, error);
     return *control != EXPERIMENT_NONE &&
            plan_choose_value(experiment, plan, *control, word + bytes + 1, error);
@@ -198,7 +203,7 @@ void plan_append_time(struct text *to, uint64_t time_ns)
 void plan_append_value(struct text *to, const struct experiment *experiment,
                        const struct experiment_plan *plan, int control)
 {
-    if (is_value_typed(experiment, plan, control))
+    if (is_chosen_value_typed_number(experiment, plan, control))
         text_add_i64(to, plan->numbers[control]);
     else
         text_add(to, experiment->controls[control].values[plan->values[control]].name);
@@ -211,7 +216,7 @@ void plan_append_words(struct text *to, const struct experiment *experiment,
      * it depends are then named too, because a reader would otherwise make it exist. */
     uint32_t named = 0;
     for (int i = experiment->control_count; i-- > 0;) {
-        if (!has_same_value(experiment, plan, &experiment->defaults, i))
+        if (!plans_have_same_value(experiment, plan, &experiment->defaults, i))
             named |= set_of_one(i);
         for (int k = 0; set_has(named, i) && !plan_has_control(experiment, plan, i) && k < i; k++)
             named |= experiment->controls[i].when.values[k] ? set_of_one(k) : 0;

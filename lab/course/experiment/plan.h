@@ -10,7 +10,7 @@ bool plan_has_control(const struct experiment *experiment, const struct experime
 /* `tab` is the selected control. EXPERIMENT_NONE meets only a filter that names no tab. */
 bool plan_meets_filter(const struct experiment *experiment, const struct experiment_plan *plan,
                        int tab, const struct experiment_filter *filter);
-/* Whether two plans give the same run. Controls that do not exist are ignored. */
+/* Returns whether two plans give the same run. Controls that do not exist are ignored. */
 bool plan_equals(const struct experiment *experiment, const struct experiment_plan *a,
                  const struct experiment_plan *b);
 bool plan_has_same_faults(const struct experiment_plan *a, const struct experiment_plan *b);

@@ -68,7 +68,7 @@ bool loader_blame_line(struct experiment_loader *loader, uint32_t line)
 }
 
 /* With EXPERIMENT_NONE as the control, it tells whether the filter depends on no control. */
-static bool depends_on_value(const struct experiment_filter *when, int control, int value)
+static bool filter_depends_on_value(const struct experiment_filter *when, int control, int value)
 {
     if (control != EXPERIMENT_NONE)
         return set_has(when->values[control], value);
@@ -78,22 +78,22 @@ static bool depends_on_value(const struct experiment_filter *when, int control, 
     return true;
 }
 
-/* Returns the most controls, or else actions, that can exist together because a control has this
+/* Returns how many controls, or else actions, can exist at once because a control has this
  * value. Each depends on at most one earlier control, so the dependencies form a tree. A
  * branch that is deeper than the limit has exceeded it, so the search ends there. */
-static int count_most_visible(const struct experiment *experiment, int control, int value,
-                              bool counts_actions, int depth)
+static int count_max_visible_items(const struct experiment *experiment, int control, int value,
+                                   bool counts_actions, int depth)
 {
     int count = 0;
     for (int i = 0; counts_actions && i < experiment->action_count; i++)
-        count += depends_on_value(&experiment->actions[i].when, control, value);
+        count += filter_depends_on_value(&experiment->actions[i].when, control, value);
     for (int i = control + 1; i < experiment->control_count; i++) {
-        if (!depends_on_value(&experiment->controls[i].when, control, value))
+        if (!filter_depends_on_value(&experiment->controls[i].when, control, value))
             continue;
         int most = 0;
         for (int v = 0;
              depth < EXPERIMENT_VISIBLE_CONTROLS && v < experiment->controls[i].value_count; v++) {
-            int below = count_most_visible(experiment, i, v, counts_actions, depth + 1);
+            int below = count_max_visible_items(experiment, i, v, counts_actions, depth + 1);
             most = below > most ? below : most;
         }
         count += most + !counts_actions;
@@ -101,7 +101,7 @@ static int count_most_visible(const struct experiment *experiment, int control, 
     return count;
 }
 
-static bool check_whole(struct experiment_loader *loader)
+static bool validate_parsed_experiment(struct experiment_loader *loader)
 {
     const struct experiment *experiment = loader->experiment;
     if (!loader_finish_control(loader) || !loader_finish_tour(loader))
@@ -113,13 +113,14 @@ static bool check_whole(struct experiment_loader *loader)
                   experiment->control_count ? "measure" : "control");
         return loader_blame_line(loader, 1);
     }
-    if (count_most_visible(experiment, EXPERIMENT_NONE, 0, false, 0) >
+    if (count_max_visible_items(experiment, EXPERIMENT_NONE, 0, false, 0) >
         EXPERIMENT_VISIBLE_CONTROLS) {
         error_set(&loader->error, ERROR_EXPLORE_VISIBLE, 0, "control",
                   GROUPED(EXPERIMENT_VISIBLE_CONTROLS));
         return loader_blame_line(loader, experiment->controls[experiment->control_count - 1].line);
     }
-    if (count_most_visible(experiment, EXPERIMENT_NONE, 0, true, 0) > EXPERIMENT_VISIBLE_ACTIONS) {
+    if (count_max_visible_items(experiment, EXPERIMENT_NONE, 0, true, 0) >
+        EXPERIMENT_VISIBLE_ACTIONS) {
         error_set(&loader->error, ERROR_EXPLORE_VISIBLE, 0, "action",
                   GROUPED(EXPERIMENT_VISIBLE_ACTIONS));
         return loader_blame_line(loader, experiment->actions[experiment->action_count - 1].line);
@@ -131,7 +132,7 @@ static bool check_whole(struct experiment_loader *loader)
     return true;
 }
 
-static void read_title(struct experiment_loader *loader, const struct script_line *line)
+static void read_experiment_title(struct experiment_loader *loader, const struct script_line *line)
 {
     struct words *title = &loader->experiment->title;
     if (script_line_is_plain(line, "world") && line->whole.count == 2) {
@@ -146,7 +147,7 @@ static void read_title(struct experiment_loader *loader, const struct script_lin
 }
 
 /* Lines that only report or write files are left out, because every row would repeat them. */
-static bool builds_world(const struct script_line *line)
+static bool is_world_building_line(const struct script_line *line)
 {
     const char *name = command_word(&line->command, 0);
     const struct lab_command *row = lab_command_find(name);
@@ -157,7 +158,7 @@ static bool builds_world(const struct script_line *line)
 /* Finds the last `&&` before which a line with too many words fits, and leaves the words before it
  * in the loader. Returns NULL if there is none. A time such as `after 3s` also applies to the
  * commands that follow it, so the line cannot be divided after one. */
-static char *find_line_break(struct experiment_loader *loader, char *text, uint32_t line)
+static char *find_long_line_split_point(struct experiment_loader *loader, char *text, uint32_t line)
 {
     struct command words;
     char *found = NULL;
@@ -186,7 +187,7 @@ static bool read_source_line(struct experiment_loader *loader, char *text, uint3
     loader->source = text;
     while (!language_split(&loader->command, text, line, &loader->error)) {
         char *joint = loader->error.id == ERROR_LINE_TOO_LONG && strlen(text) < COMMAND_BYTES
-                          ? find_line_break(loader, text, line)
+                          ? find_long_line_split_point(loader, text, line)
                           : NULL;
         if (!joint)
             return false;
@@ -215,8 +216,8 @@ static bool read_all_lines(struct experiment_loader *loader, const char *source,
             return error_set(&loader->error, ERROR_EXPLORE_VARIANT, 0, NULL);
         if (script_line_is(&line, "run"))
             world_bytes = min_u64(world_bytes, offset);
-        read_title(loader, &line);
-        bool is_blanked = offset >= world_bytes || !builds_world(&line);
+        read_experiment_title(loader, &line);
+        bool is_blanked = offset >= world_bytes || !is_world_building_line(&line);
         for (size_t i = 0; is_blanked && i < line.bytes; i++)
             world[offset + i] = world[offset + i] == '\n' ? '\n' : ' ';
         /* A tour's faults are checked against the length, which must be known by then. */
@@ -246,7 +247,7 @@ struct experiment *experiment_parse(const char *path, const char *source, size_t
     for (int i = 0; i < EXPERIMENT_CONTROLS; i++)
         experiment->defaults.numbers[i] = EXPERIMENT_NO_NUMBER;
     if (!read_all_lines(&loader, source, (char *)experiment->world, world_bytes) ||
-        !check_whole(&loader)) {
+        !validate_parsed_experiment(&loader)) {
         pasted_explain_line(&loader.error, &loader.command, source, PASTED_WORLD);
         language_error(why, path, &loader.command, &loader.error, language);
         experiment_free(experiment);

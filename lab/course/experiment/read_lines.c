@@ -1,4 +1,5 @@
 /* Reads each line that declares a setting, a fault, a measure or a text of an experiment. */
+#include <assert.h>
 #include <string.h>
 
 #include "lab/base/words/words.h"
@@ -14,7 +15,7 @@
 /* --- Commands --------------------------------------------------------------------------------- */
 
 /* Each row runs these commands in the background, so none may move the clock or write a file. */
-static bool check_commands(struct experiment_loader *loader)
+static bool validate_commands_on_line(struct experiment_loader *loader)
 {
     struct command line, part;
     command_tail(&line, &loader->command, loader->word);
@@ -41,15 +42,15 @@ static bool check_commands(struct experiment_loader *loader)
 }
 
 /* The rest of the line becomes commands of `loader->owner`. */
-static bool take_commands(struct experiment_loader *loader, const struct experiment_filter *when,
-                          bool required)
+static bool read_trailing_commands(struct experiment_loader *loader,
+                                   const struct experiment_filter *when, bool required)
 {
     struct experiment *experiment = loader->experiment;
     const char *missing;
     if (loader->word >= loader->command.count)
         return !required || loader_take_word(loader, &missing);
     if (!loader_check_room(loader, experiment->command_count, EXPERIMENT_COMMAND_LINES, "also") ||
-        !check_commands(loader))
+        !validate_commands_on_line(loader))
         return false;
     struct experiment_commands *commands = &experiment->commands[experiment->command_count++];
     *commands = loader->owner;
@@ -60,7 +61,7 @@ static bool take_commands(struct experiment_loader *loader, const struct experim
     return true;
 }
 
-static bool read_also(struct experiment_loader *loader)
+static bool read_also_line(struct experiment_loader *loader)
 {
     struct experiment_filter when = {0};
     if (loader->owner.control == EXPERIMENT_NONE && loader->owner.action == EXPERIMENT_NONE)
@@ -68,7 +69,7 @@ static bool read_also(struct experiment_loader *loader)
     for (const char *words; (words = loader_take_option(loader, "when"));)
         if (!loader_add_when(loader, words, &when))
             return false;
-    return take_commands(loader, &when, true);
+    return read_trailing_commands(loader, &when, true);
 }
 
 /* --- Controls and values ---------------------------------------------------------------------- */
@@ -90,7 +91,7 @@ bool loader_finish_control(struct experiment_loader *loader)
     return loader_blame_line(loader, control->line);
 }
 
-static bool read_control(struct experiment_loader *loader)
+static bool read_control_line(struct experiment_loader *loader)
 {
     struct experiment *experiment = loader->experiment;
     struct experiment_control control = {.line = loader->command.line};
@@ -123,7 +124,7 @@ static bool read_control(struct experiment_loader *loader)
 }
 
 /* Returns the control that takes the value on this line, or NULL. */
-static struct experiment_control *get_open_control(struct experiment_loader *loader)
+static struct experiment_control *get_control_accepting_values(struct experiment_loader *loader)
 {
     struct experiment *experiment = loader->experiment;
     const char *verb = command_word(&loader->command, 0);
@@ -131,6 +132,7 @@ static struct experiment_control *get_open_control(struct experiment_loader *loa
         loader_fail(loader, ERROR_EXPLORE_ORDER, verb, "control");
         return NULL;
     }
+    assert(experiment->control_count > 0);
     struct experiment_control *control = &experiment->controls[experiment->control_count - 1];
     if (control->value_count && control->values[control->value_count - 1].is_typed) {
         loader_fail(loader, ERROR_EXPLORE_TYPED_LAST, NULL, NULL);
@@ -139,8 +141,9 @@ static struct experiment_control *get_open_control(struct experiment_loader *loa
     return control;
 }
 
-static bool finish_value(struct experiment_loader *loader, struct experiment_control *control,
-                         struct experiment_value *value)
+static bool read_value_options_and_commands(struct experiment_loader *loader,
+                                            struct experiment_control *control,
+                                            struct experiment_value *value)
 {
     int index = loader->experiment->control_count - 1;
     for (const char *real;;) {
@@ -153,13 +156,14 @@ static bool finish_value(struct experiment_loader *loader, struct experiment_con
     }
     loader->owner = (struct experiment_commands){
         .control = index, .value = control->value_count, .action = EXPERIMENT_NONE};
+    assert(control->value_count < EXPERIMENT_VALUES);
     control->values[control->value_count++] = *value;
-    return take_commands(loader, &(struct experiment_filter){0}, value->is_typed);
+    return read_trailing_commands(loader, &(struct experiment_filter){0}, value->is_typed);
 }
 
-static bool read_value(struct experiment_loader *loader)
+static bool read_named_value_line(struct experiment_loader *loader)
 {
-    struct experiment_control *control = get_open_control(loader);
+    struct experiment_control *control = get_control_accepting_values(loader);
     struct experiment_value value = {0};
     if (!control ||
         !loader_check_room(loader, control->value_count, EXPERIMENT_NAMED_VALUES, "value") ||
@@ -167,12 +171,13 @@ static bool read_value(struct experiment_loader *loader)
         return false;
     if (experiment_find_value(control, value.name) != EXPERIMENT_NONE)
         return loader_fail(loader, ERROR_LESSON_TWICE, value.name, NULL);
-    return loader_take_label(loader, &value.label) && finish_value(loader, control, &value);
+    return loader_take_label(loader, &value.label) &&
+           read_value_options_and_commands(loader, control, &value);
 }
 
-static bool read_typed(struct experiment_loader *loader)
+static bool read_typed_value_line(struct experiment_loader *loader)
 {
-    struct experiment_control *control = get_open_control(loader);
+    struct experiment_control *control = get_control_accepting_values(loader);
     struct experiment_value value = {.is_typed = true, .label = {{"", ""}}};
     const char *range;
     char min_words[32] = "";
@@ -196,12 +201,12 @@ static bool read_typed(struct experiment_loader *loader)
                     loader->command.words[loader->word].quoted &&
                     !strchr(command_word(&loader->command, loader->word), '=');
     return (!has_unit || loader_take_label(loader, &value.label)) &&
-           finish_value(loader, control, &value);
+           read_value_options_and_commands(loader, control, &value);
 }
 
 /* --- Actions ---------------------------------------------------------------------------------- */
 
-static bool read_action(struct experiment_loader *loader)
+static bool read_action_line(struct experiment_loader *loader)
 {
     struct experiment *experiment = loader->experiment;
     struct experiment_action action = {.line = loader->command.line, .during = RACE_NO_SIDE};
@@ -236,13 +241,13 @@ static bool read_action(struct experiment_loader *loader)
     loader->owner = (struct experiment_commands){
         .control = EXPERIMENT_NONE, .value = EXPERIMENT_NONE, .action = experiment->action_count};
     experiment->actions[experiment->action_count++] = action;
-    return take_commands(loader, &(struct experiment_filter){0}, !action.wait_ns);
+    return read_trailing_commands(loader, &(struct experiment_filter){0}, !action.wait_ns);
 }
 
 /* --- What is shown ---------------------------------------------------------------------------- */
 
 /* Reads the `when=` and `tab=` words that come next. */
-static bool take_filter(struct experiment_loader *loader, struct experiment_filter *filter)
+static bool read_filter_options(struct experiment_loader *loader, struct experiment_filter *filter)
 {
     for (const char *words;;) {
         if ((words = loader_take_option(loader, "when"))) {
@@ -258,7 +263,7 @@ static bool take_filter(struct experiment_loader *loader, struct experiment_filt
 }
 
 /* Reads `key="METRIC OP VALUE"` if it comes next. */
-static bool take_condition(struct experiment_loader *loader, const char *key, int *index)
+static bool read_condition_option(struct experiment_loader *loader, const char *key, int *index)
 {
     struct experiment *experiment = loader->experiment;
     const char *text = loader_take_option(loader, key);
@@ -274,7 +279,7 @@ static bool take_condition(struct experiment_loader *loader, const char *key, in
     return true;
 }
 
-static bool read_measure(struct experiment_loader *loader)
+static bool read_measure_line(struct experiment_loader *loader)
 {
     struct experiment *experiment = loader->experiment;
     struct experiment_measure measure = {.red = EXPERIMENT_NONE};
@@ -288,7 +293,8 @@ static bool read_measure(struct experiment_loader *loader)
     for (unsigned start = 0; start != loader->word;) {
         start = loader->word;
         before |= loader_take_flag(loader, "before");
-        if (!take_filter(loader, &measure.when) || !take_condition(loader, "red", &measure.red))
+        if (!read_filter_options(loader, &measure.when) ||
+            !read_condition_option(loader, "red", &measure.red))
             return false;
     }
     /* A metric has one figure in a row, in sentences and in JSON, so it has one moment. */
@@ -310,7 +316,7 @@ static bool read_measure(struct experiment_loader *loader)
     return loader_check_end(loader);
 }
 
-static bool read_strip(struct experiment_loader *loader)
+static bool read_strip_line(struct experiment_loader *loader)
 {
     struct experiment *experiment = loader->experiment;
     const char *metric;
@@ -321,7 +327,7 @@ static bool read_strip(struct experiment_loader *loader)
            loader_take_label(loader, &experiment->strip_label) && loader_check_end(loader);
 }
 
-static bool read_view(struct experiment_loader *loader)
+static bool read_view_line(struct experiment_loader *loader)
 {
     struct experiment *experiment = loader->experiment;
     const char *name;
@@ -329,10 +335,11 @@ static bool read_view(struct experiment_loader *loader)
         return false;
     struct experiment_view *view = &experiment->views[experiment->view_count++];
     return loader_take_word(loader, &name) && loader_take_view(loader, name, &view->name) &&
-           take_filter(loader, &view->when) && loader_check_end(loader);
+           read_filter_options(loader, &view->when) && loader_check_end(loader);
 }
 
-static bool take_after(struct experiment_loader *loader, struct experiment_headline *headline)
+static bool read_after_option(struct experiment_loader *loader,
+                              struct experiment_headline *headline)
 {
     const char *keys = loader_take_option(loader, "after");
     char key[NAME_BYTES];
@@ -349,7 +356,7 @@ static bool take_after(struct experiment_loader *loader, struct experiment_headl
     return true;
 }
 
-static bool read_headline(struct experiment_loader *loader)
+static bool read_headline_line(struct experiment_loader *loader)
 {
     struct experiment *experiment = loader->experiment;
     struct experiment_headline headline = {.condition = EXPERIMENT_NONE};
@@ -357,8 +364,8 @@ static bool read_headline(struct experiment_loader *loader)
         return false;
     for (unsigned start = 0; start != loader->word;) {
         start = loader->word;
-        if (!take_filter(loader, &headline.when) || !take_after(loader, &headline) ||
-            !take_condition(loader, "if", &headline.condition))
+        if (!read_filter_options(loader, &headline.when) || !read_after_option(loader, &headline) ||
+            !read_condition_option(loader, "if", &headline.condition))
             return false;
     }
     if (!loader_take_text(loader, EXPERIMENT_NONE, &headline.text))
@@ -369,7 +376,8 @@ static bool read_headline(struct experiment_loader *loader)
 
 /* --- Time ------------------------------------------------------------------------------------- */
 
-static bool take_time(struct experiment_loader *loader, uint64_t min_ns, uint64_t *time_ns)
+static bool read_duration_argument(struct experiment_loader *loader, uint64_t min_ns,
+                                   uint64_t *time_ns)
 {
     const char *word;
     if (!loader_take_word(loader, &word))
@@ -382,24 +390,24 @@ static bool take_time(struct experiment_loader *loader, uint64_t min_ns, uint64_
     return loader_place_error(loader);
 }
 
-static bool read_warm_up(struct experiment_loader *loader)
+static bool read_warm_up_line(struct experiment_loader *loader)
 {
-    return take_time(loader, 0, &loader->experiment->warm_up_ns);
+    return read_duration_argument(loader, 0, &loader->experiment->warm_up_ns);
 }
 
-static bool read_settle(struct experiment_loader *loader)
+static bool read_settle_time_line(struct experiment_loader *loader)
 {
     loader->has_settle = true;
-    return take_time(loader, MS_NS, &loader->experiment->settle_ns);
+    return read_duration_argument(loader, MS_NS, &loader->experiment->settle_ns);
 }
 
-static bool read_length(struct experiment_loader *loader)
+static bool read_run_length_line(struct experiment_loader *loader)
 {
     loader->length_line = loader->command.line;
-    return take_time(loader, MS_NS, &loader->experiment->length_ns);
+    return read_duration_argument(loader, MS_NS, &loader->experiment->length_ns);
 }
 
-static bool read_speed(struct experiment_loader *loader)
+static bool read_speed_line(struct experiment_loader *loader)
 {
     struct pace pace;
     const char *word;
@@ -416,27 +424,29 @@ bool loader_read_line(struct experiment_loader *loader)
     static const struct {
         const char *name;
         bool (*read)(struct experiment_loader *loader);
-    } lines[] = {{"view", read_view},
-                 {"control", read_control},
-                 {"value", read_value},
-                 {"typed", read_typed},
-                 {"also", read_also},
-                 {"action", read_action},
-                 {"measure", read_measure},
-                 {"strip", read_strip},
-                 {"headline", read_headline},
-                 {"warm-up", read_warm_up},
-                 {"settle", read_settle},
-                 {"length", read_length},
-                 {"speed", read_speed},
+    } lines[] = {{"view", read_view_line},
+                 {"control", read_control_line},
+                 {"value", read_named_value_line},
+                 {"typed", read_typed_value_line},
+                 {"also", read_also_line},
+                 {"action", read_action_line},
+                 {"measure", read_measure_line},
+                 {"strip", read_strip_line},
+                 {"headline", read_headline_line},
+                 {"warm-up", read_warm_up_line},
+                 {"settle", read_settle_time_line},
+                 {"length", read_run_length_line},
+                 {"speed", read_speed_line},
                  {"tour", loader_read_tour_line},
                  {"request", loader_read_request},
                  {"invariant", loader_read_invariant},
                  {"value-column", loader_read_value_column}};
     const char *name = command_word(&loader->command, 0);
     size_t index = 0;
-    while (strcmp(lines[index].name, name) != 0)
+    while (strcmp(lines[index].name, name) != 0) {
         index++;
+        assert(index < sizeof lines / sizeof *lines);
+    }
     loader->word = 1;
     loader->usage = lab_command_find(name)->usage;
     /* A tour's stops are complete plans, so everything that they refer to must come first. */

@@ -8,28 +8,20 @@
 #define MIN_WARM_UP_NS    SECOND_NS /* The connection pools fill in this time. */
 #define MAX_WAIT_NS       (3600 * SECOND_NS)
 
-static bool read_side(struct experiment_loader *loader, const char *word, int *side)
+static bool parse_request_side(struct experiment_loader *loader, const char *word, int *side)
 {
     *side = text_same_key(word, "A") ? 0 : text_same_key(word, "B") ? 1 : RACE_NO_SIDE;
     return *side != RACE_NO_SIDE || loader_fail(loader, ERROR_NOT_A_CHOICE, word, "A|B");
 }
 
-static bool take_kept_word(struct experiment_loader *loader, const char **word)
-{
-    if (!loader_take_word(loader, word))
-        return false;
-    *word = loader_keep_string(loader, *word, strlen(*word));
-    return true;
-}
-
-static bool take_optional_label(struct experiment_loader *loader, struct words *label)
+static bool read_optional_label(struct experiment_loader *loader, struct words *label)
 {
     const struct command *command = &loader->command;
     return loader->word >= command->count || !command->words[loader->word].quoted ||
            loader_take_label(loader, label);
 }
 
-static bool take_when_options(struct experiment_loader *loader, struct experiment_filter *filter)
+static bool read_when_options(struct experiment_loader *loader, struct experiment_filter *filter)
 {
     for (const char *words; (words = loader_take_option(loader, "when"));)
         if (!loader_add_when(loader, words, filter))
@@ -43,12 +35,12 @@ bool loader_read_request(struct experiment_loader *loader)
     struct experiment_request request = {.line = loader->command.line};
     const char *side;
     if (!loader_check_room(loader, experiment->request_count, EXPERIMENT_REQUESTS, "request") ||
-        !loader_take_word(loader, &side) || !read_side(loader, side, &request.side) ||
+        !loader_take_word(loader, &side) || !parse_request_side(loader, side, &request.side) ||
         !loader_take_name(loader, &request.process) || !loader_take_name(loader, &request.route) ||
-        !take_optional_label(loader, &request.label))
+        !read_optional_label(loader, &request.label))
         return false;
     request.is_retry = request.side == 1 && loader_take_flag(loader, "retry");
-    if (!take_when_options(loader, &request.when))
+    if (!read_when_options(loader, &request.when))
         return false;
     experiment->requests[experiment->request_count++] = request;
     return loader_check_end(loader);
@@ -62,8 +54,8 @@ bool loader_read_invariant(struct experiment_loader *loader)
     char text[COMMAND_BYTES] = "";
     const char *metric;
     if (!loader_check_room(loader, experiment->invariant_count, RACE_INVARIANTS, "invariant") ||
-        !take_optional_label(loader, &invariant.label) ||
-        !take_when_options(loader, &invariant.when) || !loader_take_word(loader, &metric))
+        !read_optional_label(loader, &invariant.label) ||
+        !read_when_options(loader, &invariant.when) || !loader_take_word(loader, &metric))
         return false;
     command_tail(&condition, &loader->command, loader->word - 1);
     language_join(&TEXT(text), &condition);
@@ -79,8 +71,9 @@ bool loader_read_value_column(struct experiment_loader *loader)
     struct experiment *experiment = loader->experiment;
     struct experiment_column column;
     if (!loader_check_room(loader, experiment->column_count, EXPERIMENT_COLUMNS, "value-column") ||
-        !take_kept_word(loader, &column.table) || !loader_take_name(loader, &column.name))
+        !loader_take_word(loader, &column.table) || !loader_take_name(loader, &column.name))
         return false;
+    column.table = loader_keep_string(loader, column.table, strlen(column.table));
     experiment->columns[experiment->column_count++] = column;
     return loader_check_end(loader);
 }
@@ -89,7 +82,7 @@ bool loader_take_move_options(struct experiment_loader *loader, struct experimen
 {
     for (const char *option;; loader->stepper_line = loader->command.line) {
         if ((option = loader_take_option(loader, "during"))) {
-            if (!read_side(loader, option, &action->during))
+            if (!parse_request_side(loader, option, &action->during))
                 return false;
         } else if ((option = loader_take_option(loader, "if"))) {
             if (!loader_read_condition(loader, option, &action->condition))
@@ -142,30 +135,30 @@ bool experiment_read_order(const struct experiment *experiment, const char *word
 
 /* --- The whole -------------------------------------------------------------------------------- */
 
-static bool fail_at_line(struct experiment_loader *loader, const struct error_code *id,
-                         const char *word, uint32_t line)
+static bool fail_with_stepper_error(struct experiment_loader *loader, const struct error_code *id,
+                                    const char *word, uint32_t line)
 {
     error_set(&loader->error, id, 0, word, STEPPER_KEYS);
     return loader_blame_line(loader, line);
 }
 
-static bool check_stepper_parts(struct experiment_loader *loader)
+static bool reject_unsupported_stepper_features(struct experiment_loader *loader)
 {
     const struct experiment *experiment = loader->experiment;
     for (int i = 0; i < experiment->action_count; i++)
         if (strchr(STEPPER_KEYS, experiment->actions[i].key[0]))
-            return fail_at_line(loader, ERROR_EXPLORE_KEY, experiment->actions[i].key,
-                                experiment->actions[i].line);
+            return fail_with_stepper_error(loader, ERROR_EXPLORE_KEY, experiment->actions[i].key,
+                                           experiment->actions[i].line);
     for (int i = 0; i < experiment->control_count; i++) {
         const struct experiment_control *control = &experiment->controls[i];
         if (control->values[control->value_count - 1].is_typed)
-            return fail_at_line(loader, ERROR_RACE_UNSUPPORTED, "typed", control->line);
+            return fail_with_stepper_error(loader, ERROR_RACE_UNSUPPORTED, "typed", control->line);
     }
     for (int i = 0; i < experiment->tour_count; i++)
         for (int k = 0; k < experiment->tours[i].stop_count; k++)
             if (experiment->tours[i].stops[k].plan.fault_count)
-                return fail_at_line(loader, ERROR_RACE_UNSUPPORTED, "KEY@TIME",
-                                    experiment->tours[i].stops[k].line);
+                return fail_with_stepper_error(loader, ERROR_RACE_UNSUPPORTED, "KEY@TIME",
+                                               experiment->tours[i].stops[k].line);
     return true;
 }
 
@@ -177,13 +170,14 @@ bool loader_finish_stepper(struct experiment_loader *loader)
         sides |= set_of_one(experiment->requests[i].side);
     for (int side = 0; side < RACE_SIDES; side++)
         if (!set_has(sides, side))
-            return fail_at_line(loader, ERROR_RACE_MISSING, side ? "request B" : "request A",
-                                loader->stepper_line);
+            return fail_with_stepper_error(loader, ERROR_RACE_MISSING,
+                                           side ? "request B" : "request A", loader->stepper_line);
     if (!experiment->invariant_count)
-        return fail_at_line(loader, ERROR_RACE_MISSING, "invariant", loader->stepper_line);
+        return fail_with_stepper_error(loader, ERROR_RACE_MISSING, "invariant",
+                                       loader->stepper_line);
     if (!loader->has_settle)
         experiment->settle_ns = STEPPER_SETTLE_NS;
     if (experiment->warm_up_ns < MIN_WARM_UP_NS)
         experiment->warm_up_ns = MIN_WARM_UP_NS;
-    return check_stepper_parts(loader);
+    return reject_unsupported_stepper_features(loader);
 }

@@ -1,45 +1,49 @@
 /* Reads the `tour` lines. Each stop gets the complete state that the buttons before it lead to. */
+#include <assert.h>
 #include <string.h>
 
 #include "lab/course/experiment/loader.h"
 
 static struct experiment_tour *get_last_tour(struct experiment_loader *loader)
 {
+    assert(loader->experiment->tour_count > 0);
     return &loader->experiment->tours[loader->experiment->tour_count - 1];
 }
 
-static struct experiment_stop *get_last_stop(struct experiment_loader *loader)
+static struct experiment_stop *get_last_tour_stop(struct experiment_loader *loader)
 {
     struct experiment_tour *tour = get_last_tour(loader);
     return tour->stop_count ? &tour->stops[tour->stop_count - 1] : NULL;
 }
 
-static void show_value(struct experiment_stop *stop, int control, int value)
+static void reveal_value_at_tour_stop(struct experiment_stop *stop, int control, int value)
 {
+    assert(control >= 0 && control < EXPERIMENT_CONTROLS);
+    assert(value >= 0 && value < EXPERIMENT_VALUES);
     stop->shown.controls |= set_of_one(control);
     stop->shown.values[control] |= (uint8_t)set_of_one(value);
 }
 
 /* The stop before a button shows the row that the button will choose, but not its result. */
-static void announce_value(struct experiment_loader *loader, int control, int old_value)
+static void preview_next_chosen_value(struct experiment_loader *loader, int control, int old_value)
 {
-    struct experiment_stop *stop = get_last_stop(loader), *next = &loader->next_stop;
+    struct experiment_stop *stop = get_last_tour_stop(loader), *next = &loader->next_stop;
     int value = next->plan.values[control];
     if (plan_has_control(loader->experiment, &stop->plan, control)) {
         if (!set_has(next->shown.values[control], value)) {
             stop->next_control = control;
             stop->next_value = value;
         }
-        show_value(stop, control, old_value);
-        show_value(stop, control, value);
+        reveal_value_at_tour_stop(stop, control, old_value);
+        reveal_value_at_tour_stop(stop, control, value);
         stop->tab = stop->tab == EXPERIMENT_NONE ? control : stop->tab;
     }
-    show_value(next, control, old_value);
-    show_value(next, control, value);
+    reveal_value_at_tour_stop(next, control, old_value);
+    reveal_value_at_tour_stop(next, control, value);
     next->tab = control;
 }
 
-static bool take_change(struct experiment_loader *loader)
+static bool read_setting_or_fault_change(struct experiment_loader *loader)
 {
     struct experiment_stop *next = &loader->next_stop;
     const struct experiment_plan before = next->plan;
@@ -47,25 +51,25 @@ static bool take_change(struct experiment_loader *loader)
     int control;
     if (!plan_apply_word(loader->experiment, &next->plan, word, &control, &loader->error))
         return loader_place_error(loader);
-    if (control != EXPERIMENT_NONE && get_last_stop(loader))
-        announce_value(loader, control, before.values[control]);
+    if (control != EXPERIMENT_NONE && get_last_tour_stop(loader))
+        preview_next_chosen_value(loader, control, before.values[control]);
     for (int i = 0; i < next->plan.fault_count; i++)
         next->shown.actions |= set_of_one(next->plan.faults[i].action);
     return true;
 }
 
 /* A hidden value appears only if a button chooses it by name. */
-static void show_compared_values(struct experiment_loader *loader)
+static void reveal_compared_values(struct experiment_loader *loader)
 {
     const struct experiment_tour *tour = get_last_tour(loader);
     struct experiment_stop *next = &loader->next_stop;
     for (int i = 0; i < loader->experiment->controls[next->tab].value_count; i++)
         if (!set_has(tour->later.values[next->tab] | tour->hidden.values[next->tab], i))
-            show_value(next, next->tab, i);
+            reveal_value_at_tour_stop(next, next->tab, i);
 }
 
 /* Applies the rest of a `tour start` or `tour button` line to the next stop. */
-static bool take_changes(struct experiment_loader *loader)
+static bool read_next_stop_changes(struct experiment_loader *loader)
 {
     struct experiment_stop *next = &loader->next_stop;
     for (const char *option; loader->word < loader->command.count;) {
@@ -77,8 +81,8 @@ static bool take_changes(struct experiment_loader *loader)
             next->tab = plan_read_control(loader->experiment, option, &loader->error);
             if (next->tab == EXPERIMENT_NONE)
                 return loader_place_error(loader);
-            show_compared_values(loader);
-        } else if (!take_change(loader)) {
+            reveal_compared_values(loader);
+        } else if (!read_setting_or_fault_change(loader)) {
             return false;
         }
     }
@@ -89,7 +93,8 @@ static bool take_changes(struct experiment_loader *loader)
     return true;
 }
 
-static void unhide_tour(struct experiment_mask *mask, const struct experiment_mask *reached)
+static void remove_reached_items_from_mask(struct experiment_mask *mask,
+                                           const struct experiment_mask *reached)
 {
     mask->controls &= ~reached->controls;
     mask->actions &= ~reached->actions;
@@ -106,12 +111,12 @@ bool loader_finish_tour(struct experiment_loader *loader)
         error_set(&loader->error, ERROR_EXPLORE_TOUR_END, 0, tour->name);
         return loader_blame_line(loader, tour->line);
     }
-    unhide_tour(&tour->later, &loader->next_stop.shown);
-    unhide_tour(&tour->hidden, &loader->next_stop.shown);
+    remove_reached_items_from_mask(&tour->later, &loader->next_stop.shown);
+    remove_reached_items_from_mask(&tour->hidden, &loader->next_stop.shown);
     return true;
 }
 
-static bool read_start(struct experiment_loader *loader)
+static bool read_tour_start_line(struct experiment_loader *loader)
 {
     struct experiment *experiment = loader->experiment;
     const char *name, *view;
@@ -131,10 +136,10 @@ static bool read_start(struct experiment_loader *loader)
                                                  .next_value = EXPERIMENT_NONE,
                                                  .moment_ns = TIME_NEVER};
     view = loader_take_option(loader, "view");
-    return (!view || loader_take_view(loader, view, &tour->view)) && take_changes(loader);
+    return (!view || loader_take_view(loader, view, &tour->view)) && read_next_stop_changes(loader);
 }
 
-static bool read_stop(struct experiment_loader *loader)
+static bool read_tour_stop_line(struct experiment_loader *loader)
 {
     struct experiment_tour *tour = get_last_tour(loader);
     if (tour->stop_count && !loader->has_button)
@@ -161,9 +166,9 @@ static bool read_stop(struct experiment_loader *loader)
     return loader_check_end(loader);
 }
 
-static bool read_button(struct experiment_loader *loader)
+static bool read_tour_button_line(struct experiment_loader *loader)
 {
-    struct experiment_stop *stop = get_last_stop(loader);
+    struct experiment_stop *stop = get_last_tour_stop(loader);
     const char *missing;
     if (!stop || loader->has_button)
         return loader_fail(loader, ERROR_EXPLORE_ORDER, "tour button", "tour stop");
@@ -172,13 +177,13 @@ static bool read_button(struct experiment_loader *loader)
         return false;
     /* In a stepper, the next stop may only set another task. */
     return loader->word < loader->command.count || experiment_is_stepper(loader->experiment)
-               ? take_changes(loader)
+               ? read_next_stop_changes(loader)
                : loader_take_word(loader, &missing);
 }
 
-static bool read_expect(struct experiment_loader *loader)
+static bool read_tour_expect_line(struct experiment_loader *loader)
 {
-    struct experiment_stop *stop = get_last_stop(loader);
+    struct experiment_stop *stop = get_last_tour_stop(loader);
     struct command condition;
     char text[COMMAND_BYTES] = "";
     if (!stop || loader->has_button)
@@ -190,16 +195,16 @@ static bool read_expect(struct experiment_loader *loader)
     return loader_read_condition(loader, text, &stop->expects[stop->expect_count++]);
 }
 
-static bool read_hint(struct experiment_loader *loader)
+static bool read_tour_hint_line(struct experiment_loader *loader)
 {
-    struct experiment_stop *stop = get_last_stop(loader);
+    struct experiment_stop *stop = get_last_tour_stop(loader);
     if (!stop || loader->has_button || !stop->is_challenge)
         return loader_fail(loader, ERROR_EXPLORE_ORDER, "tour hint", "tour stop \"...\" challenge");
     return loader_take_hint(loader, &stop->hint) && loader_check_end(loader);
 }
 
 /* Each word is a control, `CONTROL:VALUE,...`, the key of an action or the metric of a measure. */
-static bool take_mask(struct experiment_loader *loader, struct experiment_mask *mask)
+static bool read_hidden_items(struct experiment_loader *loader, struct experiment_mask *mask)
 {
     const struct experiment *experiment = loader->experiment;
     const char *word;
@@ -234,21 +239,21 @@ bool loader_read_tour_line(struct experiment_loader *loader)
     if (!loader_take_word(loader, &verb))
         return false;
     if (strcmp(verb, "start") == 0)
-        return read_start(loader);
+        return read_tour_start_line(loader);
     if (!loader->experiment->tour_count)
         return loader_fail(loader, ERROR_EXPLORE_ORDER, verb, "tour start");
     if (strcmp(verb, "stop") == 0)
-        return read_stop(loader);
+        return read_tour_stop_line(loader);
     if (strcmp(verb, "button") == 0)
-        return read_button(loader);
+        return read_tour_button_line(loader);
     if (strcmp(verb, "expect") == 0)
-        return read_expect(loader);
+        return read_tour_expect_line(loader);
     if (strcmp(verb, "hint") == 0)
-        return read_hint(loader);
+        return read_tour_hint_line(loader);
     if (strcmp(verb, "later") == 0)
-        return take_mask(loader, &get_last_tour(loader)->later);
+        return read_hidden_items(loader, &get_last_tour(loader)->later);
     if (strcmp(verb, "hide") == 0)
-        return take_mask(loader, &get_last_tour(loader)->hidden);
+        return read_hidden_items(loader, &get_last_tour(loader)->hidden);
     return loader_fail(loader, ERROR_NOT_A_CHOICE, verb,
                        "start|stop|button|expect|hint|later|hide");
 }

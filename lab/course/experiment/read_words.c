@@ -84,8 +84,8 @@ const char *loader_take_option(struct experiment_loader *loader, const char *key
 }
 
 /* Pairs of backticks become the marks of code, as in a lesson's prose. */
-static bool keep_prose(struct experiment_loader *loader, const char *words, size_t max_cells,
-                       const char **kept)
+static bool validate_and_copy_text(struct experiment_loader *loader, const char *words,
+                                   size_t max_cells, const char **kept)
 {
     if (!words[0])
         return loader_fail(loader, ERROR_EXPLORE_LABEL, loader->usage, NULL);
@@ -101,7 +101,8 @@ static bool keep_prose(struct experiment_loader *loader, const char *words, size
     return true;
 }
 
-static bool take_translated(struct experiment_loader *loader, size_t max_cells, struct words *to)
+static bool read_translated_text(struct experiment_loader *loader, size_t max_cells,
+                                 struct words *to)
 {
     const char *english, *korean;
     if (!loader_take_word(loader, &english))
@@ -109,21 +110,21 @@ static bool take_translated(struct experiment_loader *loader, size_t max_cells, 
     /* Without this rule, a forgotten label would swallow the first word of the commands. */
     if (!loader->command.words[loader->word - 1].quoted)
         return loader_fail(loader, ERROR_EXPLORE_LABEL, loader->usage, NULL);
-    if (!keep_prose(loader, english, max_cells, &to->in[LANGUAGE_EN]))
+    if (!validate_and_copy_text(loader, english, max_cells, &to->in[LANGUAGE_EN]))
         return false;
     to->in[LANGUAGE_KO] = to->in[LANGUAGE_EN];
     korean = loader_take_option(loader, "ko");
-    return !korean || keep_prose(loader, korean, max_cells, &to->in[LANGUAGE_KO]);
+    return !korean || validate_and_copy_text(loader, korean, max_cells, &to->in[LANGUAGE_KO]);
 }
 
 bool loader_take_label(struct experiment_loader *loader, struct words *label)
 {
-    return take_translated(loader, LABEL_MAX_CELLS, label);
+    return read_translated_text(loader, LABEL_MAX_CELLS, label);
 }
 
 bool loader_take_hint(struct experiment_loader *loader, struct words *hint)
 {
-    return take_translated(loader, TEXT_MAX_CELLS, hint);
+    return read_translated_text(loader, TEXT_MAX_CELLS, hint);
 }
 
 int loader_add_probe(struct experiment_loader *loader, const char *metric)
@@ -177,7 +178,7 @@ bool loader_take_text(struct experiment_loader *loader, int tab, struct experime
 {
     struct placeholder_check check = {loader, tab, false};
     struct words whole = {{"", ""}};
-    if (!take_translated(loader, TEXT_MAX_CELLS, &whole))
+    if (!read_translated_text(loader, TEXT_MAX_CELLS, &whole))
         return false;
     for (int language = 0; language < LANGUAGES; language++) {
         const char *words = whole.in[language];

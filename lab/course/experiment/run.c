@@ -17,9 +17,9 @@
 
 /* Returns the next line of commands that the plan runs for this action, or for its values if the
  * action is EXPERIMENT_NONE. `*index` starts at 0. */
-static bool take_next_commands(const struct experiment *experiment,
-                               const struct experiment_plan *plan, int action, int *index,
-                               struct command *command)
+static bool get_next_command_line(const struct experiment *experiment,
+                                  const struct experiment_plan *plan, int action, int *index,
+                                  struct command *command)
 {
     while (*index < experiment->command_count) {
         const struct experiment_commands *commands = &experiment->commands[(*index)++];
@@ -47,8 +47,8 @@ static bool take_next_commands(const struct experiment *experiment,
     return false;
 }
 
-static bool record_failure(struct experiment_run *run, const struct command *command,
-                           const struct error *error)
+static bool record_run_failure(struct experiment_run *run, const struct command *command,
+                               const struct error *error)
 {
     run->result.error = *error;
     run->result.error.column = language_column(command, error);
@@ -56,18 +56,18 @@ static bool record_failure(struct experiment_run *run, const struct command *com
     return false;
 }
 
-static bool run_commands(struct experiment_run *run, int action)
+static bool run_plan_commands(struct experiment_run *run, int action)
 {
     struct command command;
     struct error error;
-    for (int i = 0; take_next_commands(run->experiment, &run->plan, action, &i, &command);)
+    for (int i = 0; get_next_command_line(run->experiment, &run->plan, action, &i, &command);)
         if (!session_command(run->session, &command, &error))
-            return record_failure(run, &command, &error);
+            return record_run_failure(run, &command, &error);
     return true;
 }
 
 /* A mark copies the world, so a run has one only if a metric is measured from it. */
-static bool needs_warm_mark(const struct experiment *experiment)
+static bool needs_warm_up_mark(const struct experiment *experiment)
 {
     for (int i = 0; experiment->warm_up_ns && i < experiment->probe_count; i++)
         if (metric_name_of(experiment->probes[i].metric).form != METRIC_NOW)
@@ -78,8 +78,8 @@ static bool needs_warm_mark(const struct experiment *experiment)
 /* --- Faults ----------------------------------------------------------------------------------- */
 
 /* Returns false if the command names no component. `*id` is 0 if the named one does not exist. */
-static bool find_target(const struct world *world, const struct command *command, unsigned verb,
-                        uint32_t *id)
+static bool find_command_target(const struct world *world, const struct command *command,
+                                unsigned verb, uint32_t *id)
 {
     const char *name = command_word(command, verb), *target = command_word(command, verb + 1);
     const struct verb *row = verb_find(name);
@@ -91,7 +91,7 @@ static bool find_target(const struct world *world, const struct command *command
     return !strchr(owner, '=') && strcmp(owner, "all") != 0;
 }
 
-static bool is_host_busy(const struct experiment_run *run, uint32_t machine)
+static bool host_has_scheduled_command(const struct experiment_run *run, uint32_t machine)
 {
     for (int i = 0; i < run->busy_host_count; i++)
         if (run->busy_hosts[i].machine == machine &&
@@ -109,12 +109,13 @@ static bool is_target_ready(const struct experiment_run *run, const char *name,
     if (verb->target == ACTS_ON_LINK || target->kind == KIND_ROUTE) /* Neither can be down. */
         return true;
     /* A second fault would make the first one's scheduled restart fail. */
-    if (verb->effect == EFFECT_FAULT && is_host_busy(run, target->machine))
+    if (verb->effect == EFFECT_FAULT && host_has_scheduled_command(run, target->machine))
         return false;
     return target->up || (verb->effect != EFFECT_FAULT && strcmp(name, "tell") != 0);
 }
 
-static bool check_targets(const struct experiment_run *run, int action, bool checks_state)
+static bool are_action_targets_valid(const struct experiment_run *run, int action,
+                                     bool checks_state)
 {
     const struct experiment *experiment = run->experiment;
     const struct world *world = session_variant(run->session, 0)->world;
@@ -123,12 +124,12 @@ static bool check_targets(const struct experiment_run *run, int action, bool che
     if (!plan_meets_filter(experiment, &run->plan, EXPERIMENT_NONE,
                            &experiment->actions[action].when))
         return false;
-    for (int i = 0; take_next_commands(experiment, &run->plan, action, &i, &line);)
+    for (int i = 0; get_next_command_line(experiment, &run->plan, action, &i, &line);)
         for (struct command_chain chain = {.line = &line}; command_chain_next(&chain, &part);) {
             const char *verb = command_word(&part, 0);
             if (word_listed(verb, "add machine route"))
                 return true; /* The later commands may name what this one creates. */
-            if (!find_target(world, &part, 0, &id))
+            if (!find_command_target(world, &part, 0, &id))
                 continue;
             if (!id || (checks_state && !is_target_ready(run, verb, component_at(world, id))))
                 return false;
@@ -141,7 +142,7 @@ static bool check_targets(const struct experiment_run *run, int action, bool che
 
 bool experiment_run_finds_targets(const struct experiment_run *run, int action)
 {
-    return check_targets(run, action, false);
+    return are_action_targets_valid(run, action, false);
 }
 
 bool experiment_run_allows_action(const struct experiment_run *run, int action)
@@ -149,35 +150,36 @@ bool experiment_run_allows_action(const struct experiment_run *run, int action)
     for (int i = 0; run->experiment->actions[action].once && i < run->next_fault; i++)
         if (run->plan.faults[i].action == action && !set_has(run->result.skipped, i))
             return false;
-    return check_targets(run, action, true);
+    return are_action_targets_valid(run, action, true);
 }
 
-static void note_busy_hosts(struct experiment_run *run, int action)
+static void record_hosts_with_scheduled_commands(struct experiment_run *run, int action)
 {
     const struct world *world = session_variant(run->session, 0)->world;
     const int max = sizeof run->busy_hosts / sizeof *run->busy_hosts;
     struct command line, part;
     uint64_t delay_ns;
     uint32_t id;
-    for (int i = 0; take_next_commands(run->experiment, &run->plan, action, &i, &line);)
+    for (int i = 0; get_next_command_line(run->experiment, &run->plan, action, &i, &line);)
         for (struct command_chain chain = {.line = &line}; command_chain_next(&chain, &part);)
             if (run->busy_host_count < max && strcmp(command_word(&part, 0), "after") == 0 &&
                 value_parse(command_word(&part, 1), UNIT_DURATION, NULL, &delay_ns,
                             &(struct error){0}) &&
-                find_target(world, &part, 2, &id) && id)
+                find_command_target(world, &part, 2, &id) && id)
                 run->busy_hosts[run->busy_host_count++] = (struct busy_host){
                     component_at(world, id)->machine, session_now(run->session) + delay_ns};
 }
 
 bool experiment_run_force_action(struct experiment_run *run, int action)
 {
-    note_busy_hosts(run, action);
-    return run_commands(run, action);
+    assert(action >= 0 && action < run->experiment->action_count);
+    record_hosts_with_scheduled_commands(run, action);
+    return run_plan_commands(run, action);
 }
 
 /* --- The run ---------------------------------------------------------------------------------- */
 
-static void read_probes(struct experiment_run *run, bool before)
+static void read_probe_metrics(struct experiment_run *run, bool before)
 {
     const struct experiment *experiment = run->experiment;
     for (int i = 0; i < experiment->probe_count; i++) {
@@ -194,16 +196,16 @@ bool experiment_run_open(struct experiment_run *run, const struct experiment *ex
     struct error error = {0};
     assert(plan_is_complete(experiment, plan));
     *run = (struct experiment_run){
-        .experiment = experiment, .plan = *plan, .is_warm = !needs_warm_mark(experiment)};
+        .experiment = experiment, .plan = *plan, .is_warm = !needs_warm_up_mark(experiment)};
     options.file = experiment->path;
     options.events_max = EXPERIMENT_MAX_EVENTS;
     run->session = session_open(experiment->world, strlen(experiment->world), &options, &error);
     if (!run->session)
-        return record_failure(run, NULL, &error);
+        return record_run_failure(run, NULL, &error);
     if (session_build(run->session) == SESSION_FAILED)
-        return record_failure(run, session_failed_command(run->session),
-                              session_error(run->session));
-    if (!run_commands(run, EXPERIMENT_NONE))
+        return record_run_failure(run, session_failed_command(run->session),
+                                  session_error(run->session));
+    if (!run_plan_commands(run, EXPERIMENT_NONE))
         return false;
     /* A peak is tracked only from the first time that it is asked for. */
     for (int i = 0; i < experiment->probe_count; i++)
@@ -212,7 +214,8 @@ bool experiment_run_open(struct experiment_run *run, const struct experiment *ex
 }
 
 /* A budget can end between two events of one instant, so the last instant is run whole. */
-static bool reach_time(struct experiment_run *run, uint64_t time_ns, uint64_t max_events)
+static bool advance_session_to_time(struct experiment_run *run, uint64_t time_ns,
+                                    uint64_t max_events)
 {
     struct session *session = run->session;
     if (!session_approach(session, time_ns, max_events))
@@ -220,7 +223,7 @@ static bool reach_time(struct experiment_run *run, uint64_t time_ns, uint64_t ma
     if (session_state(session) != SESSION_FAILED && session_now(session) < time_ns)
         session_advance(session, time_ns, 0);
     if (session_state(session) == SESSION_FAILED)
-        record_failure(run, session_failed_command(session), session_error(session));
+        record_run_failure(run, session_failed_command(session), session_error(session));
     return true;
 }
 
@@ -233,7 +236,7 @@ bool experiment_run_advance(struct experiment_run *run, uint64_t until_ns, uint6
         uint64_t warm_ns = run->is_warm ? TIME_NEVER : run->experiment->warm_up_ns;
         uint64_t stop_ns = min_u64(until_ns, min_u64(fault_ns, warm_ns));
         assert(fault_ns >= session_now(run->session));
-        if (!reach_time(run, stop_ns, max_events))
+        if (!advance_session_to_time(run, stop_ns, max_events))
             return false;
         if (run->result.error.id || (stop_ns != warm_ns && stop_ns != fault_ns))
             break;
@@ -243,7 +246,7 @@ bool experiment_run_advance(struct experiment_run *run, uint64_t until_ns, uint6
             continue;
         }
         if (run->next_fault == 0)
-            read_probes(run, true);
+            read_probe_metrics(run, true);
         if (experiment_run_allows_action(run, fault->action))
             experiment_run_force_action(run, fault->action);
         else
@@ -269,7 +272,7 @@ void experiment_run_measure(struct experiment_run *run)
     const struct experiment *experiment = run->experiment;
     if (run->result.error.id)
         return;
-    read_probes(run, false);
+    read_probe_metrics(run, false);
     run->result.ends_in_outage = is_any_client_down(session_variant(run->session, 0)->world);
     for (int i = 0; i < experiment->condition_count; i++)
         if (session_holds_in(run->session, 0, experiment->conditions[i].text, &(struct value){0},
@@ -289,15 +292,15 @@ void experiment_append_commands(struct text *to, const struct experiment *experi
                                 const struct experiment_plan *plan, int action)
 {
     struct command command;
-    for (int i = 0; take_next_commands(experiment, plan, action, &i, &command);) {
+    for (int i = 0; get_next_command_line(experiment, plan, action, &i, &command);) {
         language_join(to, &command);
         text_add(to, "\n");
     }
 }
 
-static void append_prints(struct text *to, const struct experiment *experiment,
-                          const struct experiment_plan *plan,
-                          const struct experiment_result *result, bool before)
+static void append_print_commands(struct text *to, const struct experiment *experiment,
+                                  const struct experiment_plan *plan,
+                                  const struct experiment_result *result, bool before)
 {
     for (int i = 0; i < experiment->measure_count; i++) {
         const struct experiment_probe *probe = &experiment->probes[experiment->measures[i].probe];
@@ -307,7 +310,7 @@ static void append_prints(struct text *to, const struct experiment *experiment,
     }
 }
 
-static void append_run(struct text *to, uint64_t *now_ns, uint64_t until_ns)
+static void append_run_command(struct text *to, uint64_t *now_ns, uint64_t until_ns)
 {
     if (until_ns == *now_ns)
         return;
@@ -326,7 +329,7 @@ char *experiment_make_script(const struct experiment *experiment,
     struct text script = {xcalloc(bytes, 1), bytes, 0, false};
     struct script_line line;
     uint64_t now_ns = 0;
-    bool is_warm = !needs_warm_mark(experiment);
+    bool is_warm = !needs_warm_up_mark(experiment);
     text_printf(&script, TITLE_KO "%s\n", experiment->title.in[LANGUAGE_KO]);
     for (struct script_cursor cursor = {.rest = experiment->world}; script_next(&cursor, &line);)
         text_printf(&script, "%.*s\n", (int)line.bytes, line.text);
@@ -335,13 +338,13 @@ char *experiment_make_script(const struct experiment *experiment,
         bool is_end = i == plan->fault_count;
         uint64_t time_ns = is_end ? plan_get_end_ns(experiment, plan) : plan->faults[i].time_ns;
         if (!is_warm && experiment->warm_up_ns <= time_ns) {
-            append_run(&script, &now_ns, experiment->warm_up_ns);
+            append_run_command(&script, &now_ns, experiment->warm_up_ns);
             text_add(&script, WARM_MARK "\n");
             is_warm = true;
         }
-        append_run(&script, &now_ns, time_ns);
+        append_run_command(&script, &now_ns, time_ns);
         if (is_end || i == 0)
-            append_prints(&script, experiment, plan, result, !is_end);
+            append_print_commands(&script, experiment, plan, result, !is_end);
         if (!is_end && !set_has(result->skipped, i))
             experiment_append_commands(&script, experiment, plan, plan->faults[i].action);
     }

@@ -40,9 +40,9 @@ bool experiment_run_open(struct experiment_run *run, const struct experiment *ex
 bool experiment_run_advance(struct experiment_run *run, uint64_t until_ns, uint64_t max_events);
 /* Completes the result. Call it at plan_get_end_ns(). */
 void experiment_run_measure(struct experiment_run *run);
-/* Whether the action and its targets exist under the plan's values. */
+/* Returns whether the action and its targets exist under the plan's values. */
 bool experiment_run_finds_targets(const struct experiment_run *run, int action);
-/* The same, and the targets are now in a state for it. */
+/* Returns whether they exist, and the targets are now in a state that allows the action. */
 bool experiment_run_allows_action(const struct experiment_run *run, int action);
 /* Runs the action's commands now, even if it is not allowed. A failure is the run's error. */
 bool experiment_run_force_action(struct experiment_run *run, int action);

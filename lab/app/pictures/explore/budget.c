@@ -1,4 +1,6 @@
 /* `view: budget`: a server's memory as one bar, which its connections fill. */
+#include <assert.h>
+
 #include "lab/app/numbers/figures.h"
 #include "lab/app/pictures/explore/shapes.h"
 
@@ -17,7 +19,7 @@ struct budget {
     bool down, out_of_memory, has_traffic;
 };
 
-static bool budget_take(const struct stage *stage, unsigned side, struct budget *budget)
+static bool read_memory_budget(const struct stage *stage, unsigned side, struct budget *budget)
 {
     const struct look *look = stage->looks[side];
     *budget = (struct budget){
@@ -46,14 +48,14 @@ static bool budget_take(const struct stage *stage, unsigned side, struct budget 
 }
 
 /* Memory is in the binary units of -Xmx, with three significant digits. */
-static const char *format_memory(struct stage *stage, uint64_t bytes)
+static const char *format_memory_size(struct stage *stage, uint64_t bytes)
 {
     char size[32] = "";
     figures_add_binary_size(&TEXT(size), (int64_t)bytes);
     return stage_print(stage, "%s", size);
 }
 
-static const char *format_connections(struct stage *stage, const struct budget *budget)
+static const char *format_connection_memory(struct stage *stage, const struct budget *budget)
 {
     uint64_t bytes = look_setting(budget->look, budget->server, "conn_memory");
     int64_t count = (int64_t)budget->limits[WALL_CONNECTIONS].used;
@@ -76,8 +78,8 @@ static void draw_heap_bar(struct stage *stage, const struct budget *budget, stru
                            : ui_utilization_style((int64_t)used, (int64_t)heap->limit);
     int filled = (int)((double)used / (double)heap->limit * columns + 0.5);
     filled = budget->out_of_memory ? columns : ui_max(filled, used > 0);
-    const char *label = used > 0 ? format_connections(stage, budget) : "";
-    const char *free_size = format_memory(stage, heap->limit - used);
+    const char *label = used > 0 ? format_connection_memory(stage, budget) : "";
+    const char *free_size = format_memory_size(stage, heap->limit - used);
     const char *free_label = PRINT("%s free", "여유 %s", free_size);
     int width = ui_width(label), outside = width > 0 && width + 2 > filled ? width + 2 : 0;
     struct bar_style free_style = {STYLE_SURFACE, STYLE_MUTED, STYLE_LINE, "·"};
@@ -109,8 +111,9 @@ static void draw_memory_bar(struct stage *stage, const struct budget *budget, st
     ui_text(canvas, area.row + 1, column, 0, STYLE_LINE, "╰");
     ui_repeat(canvas, area.row + 1, column + 1, columns - 2, STYLE_LINE, "─");
     ui_text(canvas, area.row + 1, column + columns - 1, 0, STYLE_LINE, "╯");
-    ui_center(canvas, area.row + 1, column, columns, STYLE_MUTED,
-              UI_FIT(columns - 2, PRINT(" heap: %s ", " 힙: %s ", format_memory(stage, heap))));
+    ui_center(
+        canvas, area.row + 1, column, columns, STYLE_MUTED,
+        UI_FIT(columns - 2, PRINT(" heap: %s ", " 힙: %s ", format_memory_size(stage, heap))));
 }
 
 /* Collects the other limits that are nearly reached, and those that messages use.  The status bar
@@ -148,7 +151,7 @@ static int collect_limit_meters(struct stage *stage, const struct budget *budget
     return count;
 }
 
-static int get_meter_columns(const struct ui_meter *meter)
+static int measure_meter_width(const struct ui_meter *meter)
 {
     return ui_max(BUDGET_METER_COLUMNS, ui_width(meter->label) + ui_width(meter->value) + 6);
 }
@@ -158,12 +161,13 @@ static void draw_limit_meters(struct canvas *canvas, struct rect area, struct ui
                               int count)
 {
     enum { GAP = 3 };
+    assert(count > 0 && count <= BUDGET_MAX_METERS);
     int needed;
     for (;; count--) {
         int emptiest = 0;
         needed = -GAP;
         for (int i = 0; i < count; i++) {
-            needed += get_meter_columns(&meters[i]) + GAP;
+            needed += measure_meter_width(&meters[i]) + GAP;
             if ((double)meters[i].used / (double)meters[i].total <
                 (double)meters[emptiest].used / (double)meters[emptiest].total)
                 emptiest = i;
@@ -174,13 +178,13 @@ static void draw_limit_meters(struct canvas *canvas, struct rect area, struct ui
                 (size_t)(count - emptiest - 1) * sizeof *meters);
     }
     for (int i = 0, column = area.column; i < count; i++) {
-        int columns = get_meter_columns(&meters[i]) + (area.columns - needed) / count;
+        int columns = measure_meter_width(&meters[i]) + (area.columns - needed) / count;
         ui_meter(canvas, area.row, column, columns, &meters[i]);
         column += columns + GAP;
     }
 }
 
-static const char *format_server_tag(struct stage *stage, const struct budget *budget)
+static const char *format_server_stack_and_cores(struct stage *stage, const struct budget *budget)
 {
     uint64_t stack = look_setting(budget->look, budget->server, "stack");
     int cores = (int)look_setting(budget->look, budget->host, "cores");
@@ -189,13 +193,13 @@ static const char *format_server_tag(struct stage *stage, const struct budget *b
                       : PRINT("%s%d cores", "%s%d코어", name, cores);
 }
 
-static void draw_budget_server(struct stage *stage, unsigned side, const struct budget *budget,
-                               struct canvas *canvas, struct rect area)
+static void draw_server_memory_box(struct stage *stage, unsigned side, const struct budget *budget,
+                                   struct canvas *canvas, struct rect area)
 {
-    const char *ram = format_memory(stage, budget->limits[WALL_RAM].limit);
+    const char *ram = format_memory_size(stage, budget->limits[WALL_RAM].limit);
     struct ui_box box = endpoint_box(stage, side, budget->server, "server",
                                      PRINT("server memory: %s", "서버 메모리: %s", ram));
-    box.tag = format_server_tag(stage, budget);
+    box.tag = format_server_stack_and_cores(stage, budget);
     if (budget->out_of_memory) {
         box.state = "OutOfMemoryError";
         box.border = STYLE_BAD;
@@ -212,12 +216,12 @@ static void draw_budget_server(struct stage *stage, unsigned side, const struct 
                           count);
 }
 
-static void draw_budget(struct stage *stage, unsigned side, struct canvas *canvas)
+static void draw_memory_budget(struct stage *stage, unsigned side, struct canvas *canvas)
 {
     struct budget budget;
     /* The bar would give away the answer to a question about the server's limits. */
     if (stage->open || canvas->rows < 4 || canvas->columns < BUDGET_MIN_COLUMNS ||
-        !budget_take(stage, side, &budget)) {
+        !read_memory_budget(stage, side, &budget)) {
         picture_walls.draw(stage, side, canvas);
         return;
     }
@@ -236,8 +240,8 @@ static void draw_budget(struct stage *stage, unsigned side, struct canvas *canva
         if (users.lines[1])
             ui_text(canvas, 0, column, 0, STYLE_MUTED,
                     UI_FIT(canvas->columns - column, users.lines[1], users.short_lines[1]));
-        draw_budget_server(stage, side, &budget, canvas,
-                           (struct rect){1, 0, ui_min(canvas->rows - 1, 7), canvas->columns});
+        draw_server_memory_box(stage, side, &budget, canvas,
+                               (struct rect){1, 0, ui_min(canvas->rows - 1, 7), canvas->columns});
         return;
     }
     bool wide = canvas->columns >= 100;
@@ -255,7 +259,7 @@ static void draw_budget(struct stage *stage, unsigned side, struct canvas *canva
                                                         : WIRE_STILL;
     ui_box(canvas, users_area, &users);
     shape_connect_boxes(canvas, (canvas->rows - 1) / 2, users_area, server_area, &wire);
-    draw_budget_server(stage, side, &budget, canvas, server_area);
+    draw_server_memory_box(stage, side, &budget, canvas, server_area);
 }
 
-const struct picture picture_budget = {.name = "budget", .draw = draw_budget};
+const struct picture picture_budget = {.name = "budget", .draw = draw_memory_budget};

@@ -1,6 +1,8 @@
 /* Groups captured packets by the request that they belong to.  See captured.h. */
 #include "lab/app/pictures/explore/captured.h"
 
+#include <assert.h>
+
 #include "sim/net/http.h"
 #include "sim/net/protocol.h"
 #include "sim/net/tls.h"
@@ -15,8 +17,8 @@ static struct captured_request *find_latest_request(struct captured_requests *re
 }
 
 /* Returns NULL if the list is full.  The connection's earlier requests then get no more packets. */
-static struct captured_request *begin_request(struct captured_requests *requests, handle connection,
-                                              uint64_t time_ns)
+static struct captured_request *begin_captured_request(struct captured_requests *requests,
+                                                       handle connection, uint64_t time_ns)
 {
     for (int i = 0; i < requests->count; i++)
         if (requests->list[i].connection == connection)
@@ -30,8 +32,8 @@ static struct captured_request *begin_request(struct captured_requests *requests
 }
 
 /* The packet's times are on the world's clock.  A packet without a name only ends a response. */
-static void add_packet(struct captured_requests *requests, struct captured_request *request,
-                       struct captured_packet packet)
+static void add_packet_to_request(struct captured_requests *requests,
+                                  struct captured_request *request, struct captured_packet packet)
 {
     packet.sent_ns -= requests->start_ns;
     packet.arrival_ns = packet.lost ? packet.sent_ns : packet.arrival_ns - requests->start_ns;
@@ -60,16 +62,18 @@ static const char *get_message_name(const struct stage *stage, uint16_t type, un
 /* --- TCP -------------------------------------------------------------------------------------- */
 
 /* Returns whether a segment without data is the ACK that completes a handshake or a close. */
-static bool is_closing_ack(const struct captured_request *request, const struct wire_segment *wire)
+static bool is_final_handshake_or_close_ack(const struct captured_request *request,
+                                            const struct wire_segment *wire)
 {
+    assert(request->count > 1);
     const struct captured_packet *last = &request->packets[request->count - 1];
     return !last->is_ack && !last->lost && last->from_client != wire->opener &&
            ((last->phase == PHASE_TCP && wire->opener) ||
             (last->phase == PHASE_CLOSE && last[-1].phase == PHASE_CLOSE));
 }
 
-static void add_segment(const struct stage *stage, struct captured_requests *requests,
-                        const struct ladder_segment *segment)
+static void add_tcp_segment(const struct stage *stage, struct captured_requests *requests,
+                            const struct ladder_segment *segment)
 {
     const struct wire_segment *wire = &segment->wire;
     struct captured_request *request = find_latest_request(requests, wire->connection);
@@ -78,7 +82,7 @@ static void add_segment(const struct stage *stage, struct captured_requests *req
     bool is_payload = is_payload_type(type);
     if (is_new && ((wire->flags & WIRE_SYN) ||
                    (is_payload && segment->begins && (!request || request->has_request))))
-        request = begin_request(requests, wire->connection, wire->time_ns);
+        request = begin_captured_request(requests, wire->connection, wire->time_ns);
     if (!request)
         return;
     struct captured_packet packet = {
@@ -99,7 +103,7 @@ static void add_segment(const struct stage *stage, struct captured_requests *req
         packet.phase = PHASE_TLS;
         packet.name = get_message_name(stage, type, 0);
     } else if (!wire->length && !(wire->flags & (WIRE_FIN | WIRE_RST)) && request->count > 1 &&
-               is_closing_ack(request, wire)) {
+               is_final_handshake_or_close_ack(request, wire)) {
         packet.phase = request->packets[request->count - 1].phase;
         packet.name = "ACK";
         packet.is_ack = true;
@@ -108,18 +112,18 @@ static void add_segment(const struct stage *stage, struct captured_requests *req
         packet.name = type ? get_message_name(stage, type, 0) : "ACK";
         packet.is_ack = true;
     }
-    add_packet(requests, request, packet);
+    add_packet_to_request(requests, request, packet);
     if (wire->flags & (WIRE_FIN | WIRE_RST)) {
         packet.phase = PHASE_CLOSE;
         packet.name = wire->flags & WIRE_RST ? "RST" : "FIN";
-        add_packet(requests, request, packet);
+        add_packet_to_request(requests, request, packet);
     }
 }
 
 /* --- QUIC ------------------------------------------------------------------------------------- */
 
-static void add_datagram(const struct stage *stage, struct captured_requests *requests,
-                         const struct wire_datagram *datagram)
+static void add_quic_datagram(const struct stage *stage, struct captured_requests *requests,
+                              const struct wire_datagram *datagram)
 {
     struct captured_request *request = find_latest_request(requests, datagram->connection);
     uint16_t type = datagram->message.type;
@@ -129,7 +133,7 @@ static void add_datagram(const struct stage *stage, struct captured_requests *re
     /* Until the response has been sent, the client can only be repeating itself. */
     if (datagram->opener && (is_data || datagram->type == DATAGRAM_INITIAL) &&
         (!request || request->end_ns))
-        request = begin_request(requests, datagram->connection, datagram->time_ns);
+        request = begin_captured_request(requests, datagram->connection, datagram->time_ns);
     if (!request || request->count == CAPTURED_MAX_PACKETS)
         return;
     struct captured_packet packet = {.name = datagram->opener ? "Initial" : "Handshake",
@@ -154,7 +158,7 @@ static void add_datagram(const struct stage *stage, struct captured_requests *re
         if (!datagram->opener && !packet.lost)
             request->end_ns = datagram->arrival_ns - requests->start_ns;
     }
-    add_packet(requests, request, packet);
+    add_packet_to_request(requests, request, packet);
 }
 
 void captured_read_requests(const struct stage *stage, unsigned side, const struct endpoints *ends,
@@ -168,13 +172,13 @@ void captured_read_requests(const struct stage *stage, unsigned side, const stru
     for (uint32_t i = 0; capture && i < capture->record.datagram_count; i++) {
         const struct wire_datagram *datagram = &capture->record.datagrams[i];
         if ((datagram->opener ? datagram->from : datagram->to) == client)
-            add_datagram(stage, requests, datagram);
+            add_quic_datagram(stage, requests, datagram);
     }
     bool is_quic = requests->count > 0;
     for (uint32_t i = 0; capture && !is_quic && i < capture->record.count; i++) {
         const struct ladder_segment *segment = ladder_at(&capture->record, i);
         if ((segment->wire.opener ? segment->wire.from : segment->wire.to) == client)
-            add_segment(stage, requests, segment);
+            add_tcp_segment(stage, requests, segment);
     }
     if (requests->count > 0 && ends->look->now_ns > requests->start_ns)
         requests->now_ns = ends->look->now_ns - requests->start_ns;

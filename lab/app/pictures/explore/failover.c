@@ -25,8 +25,8 @@ struct failover {
     int64_t silence_ns, timeout_ns; /* The longest that a Sentinel has waited, and its limit. */
 };
 
-static void failover_add_sentinel(const struct stage *stage, struct failover *view,
-                                  const struct part *sentinel)
+static void read_sentinel_state(const struct stage *stage, struct failover *view,
+                                const struct part *sentinel)
 {
     view->sentinels++;
     if (stage_is_dead(stage, 0, sentinel))
@@ -41,7 +41,7 @@ static void failover_add_sentinel(const struct stage *stage, struct failover *vi
     view->timeout_ns = stage_setting(stage, 0, sentinel, "down-after-milliseconds");
 }
 
-static bool failover_take(struct stage *stage, struct failover *view)
+static bool read_failover_state(struct stage *stage, struct failover *view)
 {
     const struct look *look = stage->looks[0];
     *view = (struct failover){
@@ -50,7 +50,7 @@ static bool failover_take(struct stage *stage, struct failover *view)
         return false;
     for (const struct part *part = look->parts; part < look->parts + look->part_count; part++) {
         if (part->kind == KIND_SENTINEL)
-            failover_add_sentinel(stage, view, part);
+            read_sentinel_state(stage, view, part);
         if (!part_keeps(part) || part == view->master)
             continue;
         if (view->replica)
@@ -78,8 +78,8 @@ static bool failover_take(struct stage *stage, struct failover *view)
 
 /* --- The boxes -------------------------------------------------------------------------------- */
 
-static void add_stored_writes(struct stage *stage, const struct failover *view, struct ui_box *box,
-                              int64_t stored, int64_t lost)
+static void add_write_counts_to_box(struct stage *stage, const struct failover *view,
+                                    struct ui_box *box, int64_t stored, int64_t lost)
 {
     enum style style = lost > 0 ? STYLE_BAD : box->state ? STYLE_MUTED : STYLE_STRONG;
     const char *amount = redis_amount(stage, style, lost > 0 ? lost : stored);
@@ -109,7 +109,7 @@ static struct ui_box make_master_box(struct stage *stage, const struct failover 
     } else if (view->promoted && !box.state && lost == 0) {
         box.lines[0] = SAY("replaced", "교체됨");
     } else {
-        add_stored_writes(stage, view, &box, view->acked - view->lost, lost);
+        add_write_counts_to_box(stage, view, &box, view->acked - view->lost, lost);
     }
     if (view->demoted)
         box.legend = SAY("now a replica", "이제 레플리카");
@@ -131,7 +131,7 @@ static struct ui_box make_replica_box(struct stage *stage, const struct failover
         stored = keys;
     }
     box.name = "replica";
-    add_stored_writes(stage, view, &box, keys == 0 ? 0 : stored, lost);
+    add_write_counts_to_box(stage, view, &box, keys == 0 ? 0 : stored, lost);
     if (view->promoted && !box.state)
         box.border = STYLE_GOOD;
     else if (view->in_outage)
@@ -219,8 +219,9 @@ static void draw_sentinel_group(struct stage *stage, const struct failover *view
 
 /* --- The layouts ------------------------------------------------------------------------------ */
 
-static void draw_redis_pair(struct stage *stage, const struct failover *view, struct canvas *canvas,
-                            int wire_row, struct rect master, struct rect replica)
+static void draw_master_and_replica(struct stage *stage, const struct failover *view,
+                                    struct canvas *canvas, int wire_row, struct rect master,
+                                    struct rect replica)
 {
     struct ui_box box = make_master_box(stage, view, master.columns);
     ui_box(canvas, master, &box);
@@ -232,8 +233,9 @@ static void draw_redis_pair(struct stage *stage, const struct failover *view, st
 }
 
 /* After a promotion, the client's wire passes below the old master. */
-static void draw_bypass(struct stage *stage, const struct failover *view, struct canvas *canvas,
-                        struct rect client, struct rect replica)
+static void draw_client_wire_to_replica(struct stage *stage, const struct failover *view,
+                                        struct canvas *canvas, struct rect client,
+                                        struct rect replica)
 {
     int row = replica.row + replica.rows, from = client.column + client.columns / 2;
     int to = replica.column + replica.columns / 2;
@@ -245,8 +247,8 @@ static void draw_bypass(struct stage *stage, const struct failover *view, struct
     ui_text(canvas, row, to, 0, STYLE_LINE, "╯");
 }
 
-static void draw_with_client_box(struct stage *stage, const struct failover *view,
-                                 struct canvas *canvas)
+static void draw_wide_failover_layout(struct stage *stage, const struct failover *view,
+                                      struct canvas *canvas)
 {
     int columns = canvas->columns, rows = ui_min(canvas->rows, FAILOVER_MAX_ROWS);
     bool wide = columns >= FAILOVER_WIDE_COLUMNS, bypassed = view->target != view->master;
@@ -270,9 +272,9 @@ static void draw_with_client_box(struct stage *stage, const struct failover *vie
     else if (failures)
         box = (struct ui_box){.title = box.title, .lines = {failures}};
     ui_box(canvas, client, &box);
-    draw_redis_pair(stage, view, canvas, middle, master, replica);
+    draw_master_and_replica(stage, view, canvas, middle, master, replica);
     if (bypassed) {
-        draw_bypass(stage, view, canvas, client, replica);
+        draw_client_wire_to_replica(stage, view, canvas, client, replica);
     } else {
         struct ui_wire request = shape_make_request_wire(stage, view->client, view->master);
         request.state = view->demoted ? WIRE_FAILING : request.state;
@@ -287,8 +289,8 @@ static void draw_with_client_box(struct stage *stage, const struct failover *vie
 }
 
 /* The client is a line above the boxes, and an arrow leads from it to the box that it writes to. */
-static void draw_with_client_line(struct stage *stage, const struct failover *view,
-                                  struct canvas *canvas)
+static void draw_narrow_failover_layout(struct stage *stage, const struct failover *view,
+                                        struct canvas *canvas)
 {
     int columns = canvas->columns, rows = ui_min(canvas->rows, FAILOVER_MAX_ROWS);
     int sentinel_rows = view->sentinels > 0, top = ui_min(rows - sentinel_rows - 3, 2);
@@ -296,7 +298,7 @@ static void draw_with_client_line(struct stage *stage, const struct failover *vi
     width = ui_max(width, ui_min(15, (columns - 6) / 2));
     struct rect master = {top, 0, rows - top - sentinel_rows, width};
     struct rect replica = {top, columns - width, master.rows, width};
-    draw_redis_pair(stage, view, canvas, top + (master.rows - 1) / 2, master, replica);
+    draw_master_and_replica(stage, view, canvas, top + (master.rows - 1) / 2, master, replica);
     if (sentinel_rows)
         draw_sentinel_group(stage, view, canvas, (struct rect){rows - 1, 1, 1, columns - 2});
     if (top == 0)
@@ -322,11 +324,12 @@ static void draw_with_client_line(struct stage *stage, const struct failover *vi
 bool failover_draw_pair(struct stage *stage, struct canvas *canvas)
 {
     struct failover view;
-    if (canvas->rows < 4 || canvas->columns < FAILOVER_MIN_COLUMNS || !failover_take(stage, &view))
+    if (canvas->rows < 4 || canvas->columns < FAILOVER_MIN_COLUMNS ||
+        !read_failover_state(stage, &view))
         return false;
     if (canvas->columns >= FAILOVER_CLIENT_COLUMNS)
-        draw_with_client_box(stage, &view, canvas);
+        draw_wide_failover_layout(stage, &view, canvas);
     else
-        draw_with_client_line(stage, &view, canvas);
+        draw_narrow_failover_layout(stage, &view, canvas);
     return true;
 }

@@ -1,5 +1,7 @@
 /* `view: ladder` in Explore: the packets of one request, with those that travel together as one
  * arrow.  With few rows, the reply is drawn beside what it answers, so a row is a round trip. */
+#include <assert.h>
+
 #include "lab/app/pictures/explore/captured.h"
 #include "lab/app/pictures/explore/explore.h"
 #include "sim/net/tls.h"
@@ -24,9 +26,11 @@ struct flights {
     uint64_t now_ns;
 };
 
-static struct flights collect_flights(struct stage *stage, const struct captured_request *request,
-                                      uint64_t now_ns, enum request_phase last_phase)
+static struct flights group_packets_into_flights(struct stage *stage,
+                                                 const struct captured_request *request,
+                                                 uint64_t now_ns, enum request_phase last_phase)
 {
+    assert(request->count <= CAPTURED_MAX_PACKETS);
     struct flights flights = {.now_ns = now_ns};
     for (int i = 0; i < request->count; i++) {
         const struct captured_packet *packet = &request->packets[i];
@@ -111,7 +115,8 @@ struct round_trips {
 };
 
 /* The rows of the close go first if there are too many, and then the oldest. */
-static int pair_flights(const struct flights *flights, int max_rows, struct round_trips *trips)
+static int pair_flights_into_round_trips(const struct flights *flights, int max_rows,
+                                         struct round_trips *trips)
 {
     *trips = (struct round_trips){.count = 0};
     for (int i = 0; i < flights->count; i++) {
@@ -126,8 +131,8 @@ static int pair_flights(const struct flights *flights, int max_rows, struct roun
     return ui_max(0, trips->count - max_rows);
 }
 
-static void draw_round_trips(struct stage *stage, const struct flights *flights,
-                             struct canvas *canvas)
+static void draw_one_round_trip_per_row(struct stage *stage, const struct flights *flights,
+                                        struct canvas *canvas)
 {
     const char *app = SAY("app", "앱"), *server = SAY("server", "서버");
     int columns = ui_min(canvas->columns, FLIGHTS_MAX_COLUMNS + FLIGHTS_PHASE_COLUMNS);
@@ -139,7 +144,7 @@ static void draw_round_trips(struct stage *stage, const struct flights *flights,
     int arrow = (end - left - FLIGHTS_TIME_COLUMNS - 2 * edge - center) / 2;
     int middle = left + edge + arrow, right = middle + center + arrow;
     struct round_trips trips;
-    int first = pair_flights(flights, canvas->rows - top, &trips);
+    int first = pair_flights_into_round_trips(flights, canvas->rows - top, &trips);
     ui_center(canvas, 0, left, wide ? edge : ui_width(app), STYLE_STRONG, app);
     ui_center(canvas, 0, middle + center / 2 - 3, 7, STYLE_STRONG, server);
     ui_center(canvas, 0, right - !wide, wide ? edge : ui_width(app), STYLE_STRONG, app);
@@ -176,8 +181,8 @@ static void draw_round_trips(struct stage *stage, const struct flights *flights,
 void flights_draw_handshake(struct stage *stage, const struct captured_request *request,
                             uint64_t now_ns, struct canvas *canvas)
 {
-    struct flights flights = collect_flights(stage, request, now_ns, PHASE_QUIC);
-    draw_round_trips(stage, &flights, canvas);
+    struct flights flights = group_packets_into_flights(stage, request, now_ns, PHASE_QUIC);
+    draw_one_round_trip_per_row(stage, &flights, canvas);
 }
 
 /* --- One flight in each row ------------------------------------------------------------------- */
@@ -190,8 +195,8 @@ static int count_expected_flights(const struct endpoints *ends)
     return 6 + (tls == TLS_1_2 ? 4 : tls == TLS_1_3 ? 2 : 0);
 }
 
-static void draw_unfolded(struct stage *stage, const struct endpoints *ends,
-                          struct flights *flights, struct canvas *canvas)
+static void draw_one_flight_per_row(struct stage *stage, const struct endpoints *ends,
+                                    struct flights *flights, struct canvas *canvas)
 {
     int top = count_expected_flights(ends) < canvas->rows, rows = canvas->rows - top;
     bool wide = canvas->columns >= FLIGHTS_WIDE_COLUMNS;
@@ -232,11 +237,11 @@ bool flights_draw_first_request(struct stage *stage, struct canvas *canvas)
         return false;
     captured_read_requests(stage, 0, &ends, &requests);
     struct flights flights =
-        collect_flights(stage, &requests.list[0], requests.now_ns, PHASE_CLOSE);
+        group_packets_into_flights(stage, &requests.list[0], requests.now_ns, PHASE_CLOSE);
     /* Arrows in both directions are easier to read, so they are used if the response fits. */
     if (canvas->rows >= count_expected_flights(&ends) - FLIGHTS_OF_CLOSE)
-        draw_unfolded(stage, &ends, &flights, canvas);
+        draw_one_flight_per_row(stage, &ends, &flights, canvas);
     else
-        draw_round_trips(stage, &flights, canvas);
+        draw_one_round_trip_per_row(stage, &flights, canvas);
     return true;
 }

@@ -20,8 +20,8 @@ struct persistence {
     bool has_aof;
 };
 
-static bool persistence_take(const struct stage *stage, const struct canvas *canvas,
-                             struct persistence *view)
+static bool read_persistence_state(const struct stage *stage, const struct canvas *canvas,
+                                   struct persistence *view)
 {
     *view = (struct persistence){.look = stage->looks[0],
                                  .client = stage_user(stage, 0),
@@ -33,15 +33,16 @@ static bool persistence_take(const struct stage *stage, const struct canvas *can
 }
 
 /* A process that is down has no metrics, so those from before the fault are used instead. */
-static int64_t read_before_fault(const struct stage *stage, const struct part *part,
-                                 const char *metric)
+static int64_t read_metric_before_fault(const struct stage *stage, const struct part *part,
+                                        const char *metric)
 {
     const struct look *before = stage->before[0];
     return before ? look_number(before, look_part(before, part->name), metric) : 0;
 }
 
 /* Adds the count and the dots of the writes that a volatile place has lost or still holds. */
-static void add_volatile_writes(struct stage *stage, struct ui_box *box, int64_t lost, int64_t held)
+static void add_unsaved_writes_to_box(struct stage *stage, struct ui_box *box, int64_t lost,
+                                      int64_t held)
 {
     if (lost > 0) {
         box->lines[0] =
@@ -73,17 +74,17 @@ static struct ui_box make_memory_box(struct stage *stage, const struct persisten
         box.short_lines[0] =
             PRINT("%s only here", "여기만 %s건", redis_number(stage, style, writes->risk));
     }
-    add_volatile_writes(stage, &box, writes->gone, writes->risk);
+    add_unsaved_writes_to_box(stage, &box, writes->gone, writes->risk);
     if (columns < 30) /* The legend would take the whole border. */
         box.dots.unit = SAY("", "건");
     return box;
 }
 
-static const char *get_file_name(const struct stage *stage, const struct persistence *view,
-                                 int columns)
+static const char *get_persistence_file_name(const struct stage *stage,
+                                             const struct persistence *view, int columns)
 {
     bool has_rdb = look_number(view->look, view->redis, "rdb_saves") > 0 ||
-                   read_before_fault(stage, view->redis, "rdb_saves") > 0;
+                   read_metric_before_fault(stage, view->redis, "rdb_saves") > 0;
     if (look_number(view->look, view->redis, "connected_replicas"))
         return SAY("or replica", "또는 레플리카");
     if (!view->has_aof)
@@ -103,14 +104,14 @@ static struct ui_box make_disk_box(struct stage *stage, const struct persistence
     } else if (writes > 0) {
         box.lines[0] = redis_amount(stage, STYLE_GOOD, writes);
         box.short_lines[0] = redis_number(stage, STYLE_GOOD, writes);
-        box.legend = get_file_name(stage, view, columns);
+        box.legend = get_persistence_file_name(stage, view, columns);
     }
     return box;
 }
 
 /* Draws the client at the left edge, with its wire to the box in `next`. */
-static void draw_writer(struct stage *stage, const struct persistence *view, struct canvas *canvas,
-                        int columns, struct rect next)
+static void draw_writing_client(struct stage *stage, const struct persistence *view,
+                                struct canvas *canvas, int columns, struct rect next)
 {
     struct rect area = shape_center_area(canvas, 0, columns, 5);
     struct ui_box box = shape_make_writer_box(stage, view->client, columns);
@@ -123,7 +124,7 @@ static void draw_writer(struct stage *stage, const struct persistence *view, str
 bool persistence_draw_memory(struct stage *stage, struct canvas *canvas)
 {
     struct persistence view;
-    if (!persistence_take(stage, canvas, &view))
+    if (!read_persistence_state(stage, canvas, &view))
         return false;
     int columns = canvas->columns, rows = ui_min(canvas->rows, PERSISTENCE_MAX_ROWS);
     bool wide = columns >= PERSISTENCE_WIDE_COLUMNS;
@@ -150,7 +151,7 @@ bool persistence_draw_memory(struct stage *stage, struct canvas *canvas)
     ui_box(canvas, memory_area, &memory_box);
     ui_box(canvas, disk_area, &disk_box);
     if (client)
-        draw_writer(stage, &view, canvas, client, memory_area);
+        draw_writing_client(stage, &view, canvas, client, memory_area);
     return true;
 }
 
@@ -161,8 +162,8 @@ struct aof_layers {
     int64_t on_disk;
 };
 
-static struct ui_box make_layer_box(struct stage *stage, const char *title, int64_t lost,
-                                    int64_t held)
+static struct ui_box make_aof_layer_box(struct stage *stage, const char *title, int64_t lost,
+                                        int64_t held)
 {
     struct ui_box box = {.title = title, .lines = {SAY("empty", "비어 있음")}};
     if (held > 0) {
@@ -170,16 +171,17 @@ static struct ui_box make_layer_box(struct stage *stage, const char *title, int6
         box.short_lines[0] =
             PRINT("%s at risk", "%s건 위험", redis_number(stage, STYLE_WARN, held));
     }
-    add_volatile_writes(stage, &box, lost, held);
+    add_unsaved_writes_to_box(stage, &box, lost, held);
     return box;
 }
 
 /* A killed process loses only its own buffer, because the page cache belongs to the OS. */
-static struct aof_layers take_aof_layers(struct stage *stage, const struct persistence *view)
+static struct aof_layers make_aof_layers(struct stage *stage, const struct persistence *view)
 {
     const struct part *redis = view->redis, *host = look_part_id(view->look, redis->machine);
     bool has_power = !host || host->up;
-    int64_t lost = view->writes.gone, buffer_lost = read_before_fault(stage, redis, "at_risk_kill");
+    int64_t lost = view->writes.gone,
+            buffer_lost = read_metric_before_fault(stage, redis, "at_risk_kill");
     if (buffer_lost > lost || !stage_lost_power(stage, 0, redis))
         buffer_lost = lost;
     int64_t unwritten = look_number(view->look, redis, "at_risk_kill");
@@ -187,9 +189,9 @@ static struct aof_layers take_aof_layers(struct stage *stage, const struct persi
     int64_t buffered = redis->up ? unwritten : 0;
     cached = cached > 0 ? cached : 0;
     struct aof_layers layers = {
-        .buffer = make_layer_box(stage, SAY("AOF buffer", "AOF 버퍼"), buffer_lost, buffered),
+        .buffer = make_aof_layer_box(stage, SAY("AOF buffer", "AOF 버퍼"), buffer_lost, buffered),
         .page_cache =
-            make_layer_box(stage, SAY("page cache", "페이지 캐시"), lost - buffer_lost, cached),
+            make_aof_layer_box(stage, SAY("page cache", "페이지 캐시"), lost - buffer_lost, cached),
         .on_disk = view->writes.acked - lost - buffered - cached};
     layers.buffer.name = "buffer";
     layers.buffer.dots = (struct ui_dots){0};
@@ -210,8 +212,8 @@ static struct aof_layers take_aof_layers(struct stage *stage, const struct persi
 }
 
 /* A narrow picture has no room for the buffer's box, so the buffer becomes its first row. */
-static void draw_narrow_layers(struct stage *stage, const struct persistence *view,
-                               struct aof_layers *layers, struct canvas *canvas)
+static void draw_narrow_aof_layers(struct stage *stage, const struct persistence *view,
+                                   struct aof_layers *layers, struct canvas *canvas)
 {
     int disk = canvas->columns >= 50 ? 19 : 13, top = canvas->rows > 4;
     int rows = ui_min(canvas->rows, PERSISTENCE_MAX_ROWS) - top;
@@ -236,9 +238,9 @@ static void draw_narrow_layers(struct stage *stage, const struct persistence *vi
 static void draw_aof_layers(struct stage *stage, const struct persistence *view,
                             struct canvas *canvas)
 {
-    struct aof_layers layers = take_aof_layers(stage, view);
+    struct aof_layers layers = make_aof_layers(stage, view);
     if (canvas->columns < AOF_BUFFER_BOX_COLUMNS) {
-        draw_narrow_layers(stage, view, &layers, canvas);
+        draw_narrow_aof_layers(stage, view, &layers, canvas);
         return;
     }
     int columns = canvas->columns, middle = (canvas->rows - 1) / 2;
@@ -265,13 +267,13 @@ static void draw_aof_layers(struct stage *stage, const struct persistence *view,
     shape_connect_boxes(canvas, middle, buffer_area, cache_area, &write);
     shape_connect_boxes(canvas, middle, cache_area, disk_area, &sync);
     if (client)
-        draw_writer(stage, view, canvas, client, buffer_area);
+        draw_writing_client(stage, view, canvas, client, buffer_area);
 }
 
 static void draw_page_cache(struct stage *stage, unsigned side, struct canvas *canvas)
 {
     struct persistence view;
-    if (stage->exploring && persistence_take(stage, canvas, &view) && view.has_aof)
+    if (stage->exploring && read_persistence_state(stage, canvas, &view) && view.has_aof)
         draw_aof_layers(stage, &view, canvas);
     else
         picture_disk.draw(stage, side, canvas);

@@ -1,6 +1,8 @@
 /* Draws the round trips that one request makes to its database.  See round_trips.h. */
 #include "lab/app/pictures/explore/round_trips.h"
 
+#include <assert.h>
+
 #include "lab/app/pictures/chain.h"
 #include "lab/app/pictures/endpoints.h"
 #include "sim/route/route.h"
@@ -24,7 +26,7 @@ struct request_queries {
     int64_t rival_connections;
 };
 
-static int64_t count_line_trips(const struct code_line *line)
+static int64_t count_line_round_trips(const struct code_line *line)
 {
     return line->loops ? (int64_t)line->view.iterations : line->view.passed > 0;
 }
@@ -43,8 +45,9 @@ static bool read_request_queries(const struct look_code *code, struct request_qu
             running += line->view.waiting[RUN_WAIT_NONE];
             if (i > 0)
                 continue;
+            assert(queries->count < CODE_LINES);
             queries->lines[queries->count++] = line;
-            queries->trips += count_line_trips(line);
+            queries->trips += count_line_round_trips(line);
             queries->time_ns += line->view.mean_ns;
         }
         if (i > 0 && running > queries->rival_connections) {
@@ -55,7 +58,7 @@ static bool read_request_queries(const struct look_code *code, struct request_qu
     return queries->count > 0 && code->fact_count > 0;
 }
 
-static const char *format_trip_time(struct stage *stage, uint64_t time_ns)
+static const char *format_round_trip_time(struct stage *stage, uint64_t time_ns)
 {
     double ms = (double)time_ns / (double)MS_NS;
     return ms >= 1000 ? stage_age(stage, time_ns)
@@ -66,12 +69,12 @@ static const char *format_trip_time(struct stage *stage, uint64_t time_ns)
                                     ms);
 }
 
-static enum style get_trip_style(const struct code_line *line)
+static enum style get_round_trip_style(const struct code_line *line)
 {
     return line->loops ? STYLE_WARN : STYLE_FLOW;
 }
 
-static const char *get_trip_glyph(const struct canvas *canvas, const struct code_line *line)
+static const char *get_round_trip_glyph(const struct canvas *canvas, const struct code_line *line)
 {
     return line->loops && canvas->flat ? "▒" : "●";
 }
@@ -81,9 +84,10 @@ static void draw_query_row(struct stage *stage, struct canvas *canvas, struct re
                            const struct code_line *line, int code_columns)
 {
     const char *spring = line->spring[stage->model->language];
-    int64_t trips = count_line_trips(line);
+    int64_t trips = count_line_round_trips(line);
     int column = row.column + 2, room = row.columns - 2 - TRIP_COST_COLUMNS;
-    ui_text(canvas, row.row, row.column, 0, get_trip_style(line), get_trip_glyph(canvas, line));
+    ui_text(canvas, row.row, row.column, 0, get_round_trip_style(line),
+            get_round_trip_glyph(canvas, line));
     if (code_columns <= room) {
         ui_text(canvas, row.row, column, 0, STYLE_CODE, line->text);
         column += code_columns + 2;
@@ -93,21 +97,22 @@ static void draw_query_row(struct stage *stage, struct canvas *canvas, struct re
     if (trips)
         ui_right(canvas, row.row, row.column + row.columns, STYLE_MUTED,
                  stage_print(stage, UI_STRONG("%s") " × %s", stage_count(stage, trips),
-                             format_trip_time(stage, line->view.mean_ns / (uint64_t)trips)));
+                             format_round_trip_time(stage, line->view.mean_ns / (uint64_t)trips)));
 }
 
 /* Fills the area in reading order, and returns how many round trips a dot stands for. */
-static int64_t draw_trip_dots(struct canvas *canvas, struct rect area,
-                              const struct request_queries *queries)
+static int64_t draw_round_trip_dots(struct canvas *canvas, struct rect area,
+                                    const struct request_queries *queries)
 {
     int pitch = queries->trips <= (int64_t)area.rows * ((area.columns + 1) / 2) ? 2 : 1;
     int across = (area.columns + pitch - 1) / pitch, slots = area.rows * across, drawn = 0;
     int64_t per_dot = queries->trips > slots ? (queries->trips + slots - 1) / slots : 1, sum = 0;
     for (int i = 0; i < queries->count; i++) {
-        sum += count_line_trips(queries->lines[i]);
+        sum += count_line_round_trips(queries->lines[i]);
         for (; drawn * per_dot < sum; drawn++)
             ui_text(canvas, area.row + drawn / across, area.column + pitch * (drawn % across), 0,
-                    get_trip_style(queries->lines[i]), get_trip_glyph(canvas, queries->lines[i]));
+                    get_round_trip_style(queries->lines[i]),
+                    get_round_trip_glyph(canvas, queries->lines[i]));
     }
     return per_dot;
 }
@@ -127,7 +132,7 @@ static void draw_request_box(struct stage *stage, struct canvas *canvas, struct 
         draw_query_row(stage, canvas, inside, queries->lines[i], code_columns);
     if (inside.rows > 3) /* A blank row separates the dots from the lines. */
         inside.row++, inside.rows--;
-    int64_t per_dot = draw_trip_dots(canvas, inside, queries);
+    int64_t per_dot = draw_round_trip_dots(canvas, inside, queries);
     if (queries->rival && queries->pool_waits)
         frame.legend = PRINT(UI_WARN("%s holds %s connections"), UI_WARN("%s: 커넥션 %s개 점유"),
                              queries->rival->name, stage_count(stage, queries->rival_connections));
@@ -139,8 +144,8 @@ static void draw_request_box(struct stage *stage, struct canvas *canvas, struct 
 }
 
 /* The wires are as long as a round trip takes, as far as there is room. */
-static void draw_database_trip(struct stage *stage, struct canvas *canvas, int column,
-                               const struct request_queries *queries)
+static void draw_database_box_and_wires(struct stage *stage, struct canvas *canvas, int column,
+                                        const struct request_queries *queries)
 {
     const struct look *look = stage->looks[0];
     const struct part *database = look_part_id(look, look->code.facts[0].keeper);
@@ -154,7 +159,8 @@ static void draw_database_trip(struct stage *stage, struct canvas *canvas, int c
     wire.leftward = true;
     ui_wire(canvas, middle + 1, column, length, &wire);
     if (trip_ns)
-        ui_center(canvas, middle, column, length, STYLE_TEXT, format_trip_time(stage, trip_ns));
+        ui_center(canvas, middle, column, length, STYLE_TEXT,
+                  format_round_trip_time(stage, trip_ns));
     struct ui_meter cpu = chain_cpu(stage, 0, database, false);
     struct ui_box box = chain_node(stage, 0, database, NULL, chain_database_name(database), 0).box;
     box.lines[0] = stage_print(
@@ -179,6 +185,6 @@ bool round_trips_draw_request(struct stage *stage, struct canvas *canvas)
                      (struct rect){0, 0, canvas->rows, has_database ? columns : canvas->columns},
                      &queries);
     if (has_database)
-        draw_database_trip(stage, canvas, columns, &queries);
+        draw_database_box_and_wires(stage, canvas, columns, &queries);
     return true;
 }

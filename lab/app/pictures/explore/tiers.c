@@ -1,5 +1,7 @@
 /* `view: map` in Explore, and `view: checks` with a standby balancer: the path of a request through
  * tiers that have one or two components. */
+#include <assert.h>
+
 #include "lab/app/pictures/explore/explore.h"
 #include "lab/app/pictures/explore/shapes.h"
 
@@ -53,7 +55,8 @@ static bool tiers_contain_part(const struct tiers *tiers, const struct part *par
 }
 
 /* A standby or a replica belongs to the tier of the component that it can replace. */
-static bool tier_calls_family(const struct look *look, const struct tier *tier, uint32_t family)
+static bool tier_calls_replica_group(const struct look *look, const struct tier *tier,
+                                     uint32_t family)
 {
     for (const struct part *part = look->parts; part < look->parts + look->part_count; part++)
         for (int i = 0; part->family == family && i < tier->count; i++)
@@ -62,14 +65,14 @@ static bool tier_calls_family(const struct look *look, const struct tier *tier, 
     return false;
 }
 
-static bool is_tier_candidate(const struct tiers *tiers, const struct part *part)
+static bool is_process_without_tier(const struct tiers *tiers, const struct part *part)
 {
     return catalog[part->kind]->process && part->kind != KIND_SENTINEL &&
            !tiers_contain_part(tiers, part);
 }
 
 /* Returns false unless every process has a place. */
-static bool tiers_collect(const struct stage *stage, struct tiers *tiers)
+static bool group_processes_into_tiers(const struct stage *stage, struct tiers *tiers)
 {
     const struct look *look = stage->looks[0];
     const struct part *end = look->parts + look->part_count, *client = look_user(look);
@@ -79,8 +82,8 @@ static bool tiers_collect(const struct stage *stage, struct tiers *tiers)
     while (tiers->count < MAX_TIERS) {
         struct tier next = {0};
         for (const struct part *part = look->parts; part < end && next.count < TIER_MEMBERS; part++)
-            if (is_tier_candidate(tiers, part) &&
-                tier_calls_family(look, &tiers->list[tiers->count - 1], part->family))
+            if (is_process_without_tier(tiers, part) &&
+                tier_calls_replica_group(look, &tiers->list[tiers->count - 1], part->family))
                 next.members[next.count++] =
                     (struct tier_member){.part = part, .state = shape_get_state(stage, part)};
         if (next.count == 0)
@@ -89,7 +92,7 @@ static bool tiers_collect(const struct stage *stage, struct tiers *tiers)
     }
     for (const struct part *part = look->parts; part < end; part++) {
         tiers->sentinels += part->kind == KIND_SENTINEL;
-        if (is_tier_candidate(tiers, part))
+        if (is_process_without_tier(tiers, part))
             return false;
     }
     return tiers->count > 1;
@@ -112,7 +115,7 @@ static bool are_tiers_redundant(const struct tiers *tiers)
     return true;
 }
 
-static bool is_tier_sending(const struct tier *tier)
+static bool is_tier_sending_requests(const struct tier *tier)
 {
     for (int i = 0; i < tier->count; i++)
         if (tier->members[i].called && !tier->members[i].state)
@@ -120,7 +123,7 @@ static bool is_tier_sending(const struct tier *tier)
     return false;
 }
 
-static void tiers_trace_requests(const struct stage *stage, struct tiers *tiers)
+static void trace_requests_through_tiers(const struct stage *stage, struct tiers *tiers)
 {
     struct tier_member *client = &tiers->list[0].members[0];
     client->called = stage_asks(stage, 0, client->part);
@@ -138,7 +141,7 @@ static void tiers_trace_requests(const struct stage *stage, struct tiers *tiers)
         struct tier *tier = &tiers->list[i];
         bool any = false;
         bool has_no_backend = i > 0 && tier[-1].members[0].part->kind == KIND_BALANCER &&
-                              is_tier_sending(tier - 1) && !is_tier_sending(tier);
+                              is_tier_sending_requests(tier - 1) && !is_tier_sending_requests(tier);
         for (int k = 0; k < tier->count; k++) {
             struct tier_member *member = &tier->members[k];
             member->ejected = has_no_backend && !member->state;
@@ -151,12 +154,14 @@ static void tiers_trace_requests(const struct stage *stage, struct tiers *tiers)
 
 static bool is_tier_down(const struct tier *tier)
 {
+    assert(tier->count > 0 && tier->count <= TIER_MEMBERS);
     return tier->members[0].state && tier->members[tier->count - 1].state;
 }
 
 static const char *format_member_status(struct stage *stage, const struct tiers *tiers,
                                         const struct tier *tier, int index, int columns)
 {
+    assert(index >= 0 && index < tier->count);
     const struct tier_member *member = &tier->members[index];
     const struct part *part = member->part;
     if (tier == tiers->list && stage->open)
@@ -191,10 +196,10 @@ static const char *format_member_status(struct stage *stage, const struct tiers 
 }
 
 /* A balancer stops calling a dead backend, but without another one the path still ends there. */
-static enum ui_wire_state get_inbound_state(const struct tier *tier, int index)
+static enum ui_wire_state get_inbound_wire_state(const struct tier *tier, int index)
 {
     const struct tier_member *member = &tier->members[index];
-    bool path_ends = is_tier_sending(tier - 1) && is_tier_down(tier);
+    bool path_ends = is_tier_sending_requests(tier - 1) && is_tier_down(tier);
     if (member->state)
         return member->called || path_ends ? WIRE_FAILING : WIRE_UNUSED;
     if (member->ejected)
@@ -272,8 +277,8 @@ static void draw_tier_boxes(struct stage *stage, const struct tiers *tiers, cons
 }
 
 /* Draws a wire without an arrowhead, because it ends at a junction. */
-static void draw_wire_stub(struct canvas *canvas, int row, int from, int to, bool flowing,
-                           unsigned beat)
+static void draw_wire_to_junction(struct canvas *canvas, int row, int from, int to, bool flowing,
+                                  unsigned beat)
 {
     for (int column = from; column < to; column++) {
         bool dot = flowing && (column - from) % 4 == (int)((beat + 1) % 4);
@@ -297,14 +302,14 @@ static void draw_tier_wires(const struct stage *stage, const struct tier *tier,
     for (int i = 0; i < tier->count; i++) {
         int start = forks || merges ? junction + 1 : from;
         ui_wire(canvas, get_wire_row(&tier->members[i]), start, to - start,
-                &(struct ui_wire){.state = get_inbound_state(tier, i), .beat = stage->beat});
+                &(struct ui_wire){.state = get_inbound_wire_state(tier, i), .beat = stage->beat});
     }
     if (!forks && !merges)
         return;
     for (int i = 0; i < callers->count; i++) {
         const struct tier_member *caller = &callers->members[i];
-        draw_wire_stub(canvas, get_wire_row(caller), from, junction,
-                       caller->called && !caller->state, stage->beat);
+        draw_wire_to_junction(canvas, get_wire_row(caller), from, junction,
+                              caller->called && !caller->state, stage->beat);
     }
     int middle = get_wire_row(forks ? &callers->members[0] : &tier->members[0]);
     for (int row = top; row <= bottom; row++) {
@@ -321,8 +326,10 @@ static void draw_tier_wires(const struct stage *stage, const struct tier *tier,
     }
 }
 
-static void draw_tier_columns(struct stage *stage, struct tiers *tiers, struct canvas *canvas)
+static void draw_tiers_left_to_right(struct stage *stage, struct tiers *tiers,
+                                     struct canvas *canvas)
 {
+    assert(tiers->count > 1);
     int gaps = tiers->count - 1, middle = (canvas->rows - 1) / 2;
     int wire = canvas->columns >= 100 ? 10 : TIER_MIN_WIRE_COLUMNS;
     int width = ui_min((canvas->columns - gaps * wire) / tiers->count, TIER_MAX_COLUMNS);
@@ -345,7 +352,8 @@ static void draw_tier_columns(struct stage *stage, struct tiers *tiers, struct c
 /* --- From top to bottom ----------------------------------------------------------------------- */
 
 /* The arrow that leads to a member is above it, or on its left if there are no rows between. */
-static void draw_tier_rows(struct stage *stage, struct tiers *tiers, struct canvas *canvas)
+static void draw_tiers_top_to_bottom(struct stage *stage, struct tiers *tiers,
+                                     struct canvas *canvas)
 {
     bool spaced = canvas->rows >= 2 * tiers->count - 1;
     int step = 1 + spaced, top = (canvas->rows - 1 - step * (tiers->count - 1)) / 2;
@@ -360,7 +368,7 @@ static void draw_tier_rows(struct stage *stage, struct tiers *tiers, struct canv
             draw_member_label(
                 canvas, member, title,
                 format_member_status(stage, tiers, tier, k, width - 3 - ui_width(title)));
-            enum ui_wire_state state = i > 0 ? get_inbound_state(tier, k) : WIRE_UNUSED;
+            enum ui_wire_state state = i > 0 ? get_inbound_wire_state(tier, k) : WIRE_UNUSED;
             int column = spaced ? member->area.column + width / 2 : member->area.column - 1;
             if (state == WIRE_FAILING)
                 ui_text(canvas, row - spaced, column, 0, STYLE_BAD | STYLE_BOLD, "×");
@@ -376,13 +384,13 @@ bool tiers_draw_system(struct stage *stage, struct canvas *canvas)
 {
     struct tiers tiers;
     if (canvas->rows < MAX_TIERS || canvas->columns < TIERS_MIN_COLUMNS ||
-        !tiers_collect(stage, &tiers) || !are_tiers_redundant(&tiers))
+        !group_processes_into_tiers(stage, &tiers) || !are_tiers_redundant(&tiers))
         return false;
-    tiers_trace_requests(stage, &tiers);
+    trace_requests_through_tiers(stage, &tiers);
     if (canvas->columns >=
         tiers.count * (TIER_MIN_COLUMNS + TIER_MIN_WIRE_COLUMNS) - TIER_MIN_WIRE_COLUMNS)
-        draw_tier_columns(stage, &tiers, canvas);
+        draw_tiers_left_to_right(stage, &tiers, canvas);
     else
-        draw_tier_rows(stage, &tiers, canvas);
+        draw_tiers_top_to_bottom(stage, &tiers, canvas);
     return true;
 }

@@ -1,5 +1,7 @@
 /* `view: waterfall`: a client's first requests on one time axis, each split into its handshakes and
  * the request itself.  Pauses between the requests are left out, so that the bars stay readable. */
+#include <assert.h>
+
 #include "lab/app/pictures/explore/captured.h"
 #include "lab/tui/ui/chart.h"
 #include "sim/net/http.h"
@@ -22,12 +24,12 @@ struct waterfall {
     unsigned unlabeled;   /* One bit for each phase whose bars are too short for a label. */
 };
 
-static bool has_handshake(const struct captured_request *request)
+static bool request_has_handshake(const struct captured_request *request)
 {
     return request->count > 0 && request->packets[0].phase < PHASE_REQUEST;
 }
 
-static const struct captured_packet *find_first_close(const struct captured_request *request)
+static const struct captured_packet *find_first_close_packet(const struct captured_request *request)
 {
     for (int i = 0; i < request->count; i++)
         if (request->packets[i].phase == PHASE_CLOSE)
@@ -35,8 +37,8 @@ static const struct captured_packet *find_first_close(const struct captured_requ
     return NULL;
 }
 
-static uint64_t get_request_end(const struct waterfall *view,
-                                const struct captured_request *request)
+static uint64_t get_request_end_ns(const struct waterfall *view,
+                                   const struct captured_request *request)
 {
     uint64_t now_ns = view->requests.now_ns;
     if (request->end_ns)
@@ -44,7 +46,7 @@ static uint64_t get_request_end(const struct waterfall *view,
     /* A request that never got a response ended with its connection, or with its timeout. */
     uint64_t timeout_ns = look_setting(view->ends.look, view->ends.client, "timeout");
     uint64_t end_ns = timeout_ns ? request->packets[0].sent_ns + timeout_ns : now_ns;
-    const struct captured_packet *close = find_first_close(request);
+    const struct captured_packet *close = find_first_close_packet(request);
     if (close)
         end_ns = close->from_client ? close->sent_ns : close->arrival_ns;
     return end_ns < now_ns ? end_ns : now_ns;
@@ -52,23 +54,24 @@ static uint64_t get_request_end(const struct waterfall *view,
 
 static bool has_request_failed(const struct waterfall *view, const struct captured_request *request)
 {
-    return !request->end_ns && get_request_end(view, request) < view->requests.now_ns;
+    return !request->end_ns && get_request_end_ns(view, request) < view->requests.now_ns;
 }
 
 /* The bars get half of the track, and the notes beside them get the rest. */
-static uint64_t get_aligned_axis(const struct waterfall *view)
+static uint64_t get_left_aligned_axis_ns(const struct waterfall *view)
 {
     uint64_t longest_ns = 2 * view->requests.round_trip_ns;
     for (int i = 0; i < view->requests.count; i++) {
         const struct captured_request *request = &view->requests.list[i];
-        uint64_t start_ns = request->packets[0].sent_ns, end_ns = get_request_end(view, request);
+        uint64_t start_ns = request->packets[0].sent_ns, end_ns = get_request_end_ns(view, request);
         if (end_ns > start_ns + longest_ns)
             longest_ns = end_ns - start_ns;
     }
     return longest_ns ? 2 * longest_ns : MS_NS;
 }
 
-static bool waterfall_take(struct stage *stage, unsigned side, int columns, struct waterfall *view)
+static bool read_waterfall_state(struct stage *stage, unsigned side, int columns,
+                                 struct waterfall *view)
 {
     if (!endpoints_find(stage->looks[side], &view->ends))
         return false;
@@ -79,7 +82,7 @@ static bool waterfall_take(struct stage *stage, unsigned side, int columns, stru
     int answered = 0;
     view->expected = ui_max(shows_all ? (int)count : CAPTURED_MAX_REQUESTS, requests->count);
     for (int i = 0; i < requests->count; i++) {
-        uint64_t request_end_ns = get_request_end(view, &requests->list[i]);
+        uint64_t request_end_ns = get_request_end_ns(view, &requests->list[i]);
         end_ns = request_end_ns > end_ns ? request_end_ns : end_ns;
         answered += request_end_ns == requests->list[i].end_ns && request_end_ns > 0;
     }
@@ -97,7 +100,7 @@ static bool waterfall_take(struct stage *stage, unsigned side, int columns, stru
         view->axis_ns = view->previous_ns;
     view->has_pauses = look_setting(view->ends.look, view->ends.client, "think") > 0;
     if (view->has_pauses) {
-        view->axis_ns = get_aligned_axis(view);
+        view->axis_ns = get_left_aligned_axis_ns(view);
         view->total_ns = view->previous_ns = 0;
     }
     view->left = columns >= 100 ? 13 : columns >= 60 ? 10 : 2;
@@ -106,18 +109,19 @@ static bool waterfall_take(struct stage *stage, unsigned side, int columns, stru
     return true;
 }
 
-static int get_time_column(const struct waterfall *view, uint64_t time_ns)
+static int convert_time_to_column(const struct waterfall *view, uint64_t time_ns)
 {
+    assert(view->axis_ns > 0);
     time_ns = time_ns < view->axis_ns ? time_ns : view->axis_ns;
     return view->left +
            (int)((time_ns * (uint64_t)view->track + view->axis_ns / 2) / view->axis_ns);
 }
 
-static int get_request_column(const struct waterfall *view, const struct captured_request *request,
-                              uint64_t time_ns)
+static int convert_request_time_to_column(const struct waterfall *view,
+                                          const struct captured_request *request, uint64_t time_ns)
 {
     uint64_t origin_ns = view->has_pauses ? request->packets[0].sent_ns : 0;
-    return get_time_column(view, time_ns > origin_ns ? time_ns - origin_ns : 0);
+    return convert_time_to_column(view, time_ns > origin_ns ? time_ns - origin_ns : 0);
 }
 
 /* --- The bars --------------------------------------------------------------------------------- */
@@ -143,9 +147,10 @@ static const char *get_bar_label(const struct stage *stage, const struct waterfa
 }
 
 /* The sender of a lost packet waits until it sends that packet, or a later one, again. */
-static uint64_t find_retransmission(const struct captured_request *request, int lost,
-                                    uint64_t end_ns)
+static uint64_t find_retransmission_time(const struct captured_request *request, int lost,
+                                         uint64_t end_ns)
 {
+    assert(lost < request->count && request->packets[lost].lost);
     const struct captured_packet *packet = &request->packets[lost];
     for (const struct captured_packet *later = packet + 1;
          later < request->packets + request->count; later++)
@@ -156,7 +161,7 @@ static uint64_t find_retransmission(const struct captured_request *request, int 
 }
 
 /* Returns the index of the packet that ends the bar which begins with the packet `first`. */
-static int find_bar_end(const struct captured_request *request, int first)
+static int find_packet_ending_bar(const struct captured_request *request, int first)
 {
     const struct captured_packet *packets = request->packets;
     int next = first + 1;
@@ -170,23 +175,23 @@ static int find_bar_end(const struct captured_request *request, int first)
 static void draw_request_bars(struct stage *stage, struct waterfall *view, struct canvas *canvas,
                               int row, const struct captured_request *request, unsigned item)
 {
-    uint64_t end_ns = get_request_end(view, request), from_ns = request->packets[0].sent_ns;
+    uint64_t end_ns = get_request_end_ns(view, request), from_ns = request->packets[0].sent_ns;
     int trip_columns =
         (int)((view->requests.round_trip_ns * (uint64_t)view->track + view->axis_ns / 8) /
               view->axis_ns);
     for (int i = 0, next; i < request->count && from_ns < end_ns; i = next) {
         const struct captured_packet *packet = &request->packets[i];
         uint64_t to_ns = end_ns;
-        next = find_bar_end(request, i);
+        next = find_packet_ending_bar(request, i);
         if (packet->lost) {
-            to_ns = find_retransmission(request, i, end_ns);
+            to_ns = find_retransmission_time(request, i, end_ns);
             for (next = i + 1; next < request->count && request->packets[next].sent_ns < to_ns;)
                 next++;
         } else if (next < request->count && request->packets[next].sent_ns < end_ns) {
             to_ns = request->packets[next].sent_ns;
         }
-        int column = get_request_column(view, request, from_ns),
-            columns = get_request_column(view, request, to_ns) - column;
+        int column = convert_request_time_to_column(view, request, from_ns),
+            columns = convert_request_time_to_column(view, request, to_ns) - column;
         if (columns == 0 && to_ns == end_ns) { /* A request must not vanish on a long axis. */
             column = ui_min(column, canvas->columns - 1);
             columns = 1;
@@ -215,18 +220,20 @@ static void draw_request_bars(struct stage *stage, struct waterfall *view, struc
 }
 
 /* A lost ACK or FIN delays no response, so it is only named beside the bars. */
-static void draw_harmless_loss(struct stage *stage, const struct waterfall *view,
-                               struct canvas *canvas, int row,
-                               const struct captured_request *request)
+static void draw_lost_ack_or_fin_note(struct stage *stage, const struct waterfall *view,
+                                      struct canvas *canvas, int row,
+                                      const struct captured_request *request)
 {
     for (int i = 0; i < request->count; i++) {
         const struct captured_packet *packet = &request->packets[i];
         if (!packet->lost || (!packet->is_ack && packet->phase != PHASE_CLOSE))
             continue;
         const char *text = PRINT("× %s lost", "× %s 손실", packet->name);
-        int start = get_request_column(view, request, request->packets[0].sent_ns);
+        int start = convert_request_time_to_column(view, request, request->packets[0].sent_ns);
         if (!shape_write_if_blank(
-                canvas, row, get_request_column(view, request, get_request_end(view, request)) + 1,
+                canvas, row,
+                convert_request_time_to_column(view, request, get_request_end_ns(view, request)) +
+                    1,
                 STYLE_BAD, text))
             shape_write_if_blank(canvas, row, start - 1 - ui_width(text), STYLE_BAD, text);
         return;
@@ -234,11 +241,13 @@ static void draw_harmless_loss(struct stage *stage, const struct waterfall *view
 }
 
 /* Says what became of the connection in the pause that the axis leaves out. */
-static void draw_pause_note(struct stage *stage, const struct waterfall *view,
-                            struct canvas *canvas, int row, const struct captured_request *request)
+static void draw_connection_outcome_note(struct stage *stage, const struct waterfall *view,
+                                         struct canvas *canvas, int row,
+                                         const struct captured_request *request)
 {
-    const struct captured_packet *close = find_first_close(request);
-    int column = get_request_column(view, request, get_request_end(view, request)) + 1;
+    const struct captured_packet *close = find_first_close_packet(request);
+    int column =
+        convert_request_time_to_column(view, request, get_request_end_ns(view, request)) + 1;
     int room = canvas->columns - column;
     if (has_request_failed(view, request)) {
         const char *failed = SAY("failed", "실패");
@@ -263,22 +272,23 @@ static void draw_pause_note(struct stage *stage, const struct waterfall *view,
 static void draw_request_rows(struct stage *stage, struct waterfall *view, struct canvas *canvas,
                               int first, int count)
 {
+    assert(first >= 0 && first + count <= CAPTURED_MAX_REQUESTS);
     unsigned item = 0;
     for (int i = 0; i < first + count; i++) {
         const struct captured_request *request = &view->requests.list[i];
-        item += has_handshake(request);
+        item += request_has_handshake(request);
         if (i < first)
             continue;
-        bool selected = has_handshake(request) && item == stage->selected;
+        bool selected = request_has_handshake(request) && item == stage->selected;
         ui_text(canvas, i - first, 0, 0, selected ? STYLE_YOU | STYLE_BOLD : STYLE_MUTED,
                 UI_FIT(view->left - 1, PRINT("request %d", "요청 %d", i + 1),
                        stage_print(stage, "%d", i + 1)));
         if (request->count == 0)
             continue;
         draw_request_bars(stage, view, canvas, i - first, request, item);
-        draw_harmless_loss(stage, view, canvas, i - first, request);
+        draw_lost_ack_or_fin_note(stage, view, canvas, i - first, request);
         if (view->has_pauses)
-            draw_pause_note(stage, view, canvas, i - first, request);
+            draw_connection_outcome_note(stage, view, canvas, i - first, request);
     }
 }
 
@@ -313,10 +323,10 @@ static bool draw_time_mark(struct stage *stage, struct canvas *canvas, int row, 
 }
 
 /* The marks have the row below the last request, if there is one. */
-static void draw_totals(struct stage *stage, const struct waterfall *view, struct canvas *canvas,
-                        int rows)
+static void draw_total_time_labels(struct stage *stage, const struct waterfall *view,
+                                   struct canvas *canvas, int rows)
 {
-    int end = get_time_column(view, view->total_ns), last = rows - 1;
+    int end = convert_time_to_column(view, view->total_ns), last = rows - 1;
     const char *total = captured_format_time(stage, view->total_ns);
     if (view->total_ns && rows < canvas->rows) {
         draw_time_mark(stage, canvas, rows, end, STYLE_STRONG, total);
@@ -332,8 +342,8 @@ static void draw_totals(struct stage *stage, const struct waterfall *view, struc
     const char *before =
         PRINT("before: %s", "이전: %s", captured_format_time(stage, view->previous_ns));
     if (rows < canvas->rows && view->previous_ns <= view->axis_ns &&
-        draw_time_mark(stage, canvas, rows, get_time_column(view, view->previous_ns), STYLE_MUTED,
-                       before))
+        draw_time_mark(stage, canvas, rows, convert_time_to_column(view, view->previous_ns),
+                       STYLE_MUTED, before))
         return;
     for (int row = 0; row < rows; row++)
         if (shape_write_if_blank(canvas, row, canvas->columns - ui_width(before), STYLE_MUTED,
@@ -353,7 +363,8 @@ static void draw_time_axis(struct stage *stage, const struct waterfall *view, st
         ui_repeat(canvas, row++, view->left, view->track, STYLE_LINE, "─");
     for (uint64_t time_ns = 0; time_ns <= view->axis_ns; time_ns += step_ns) {
         const char *label = captured_format_time(stage, time_ns);
-        int column = ui_max(view->left, get_time_column(view, time_ns) - ui_width(label) / 2);
+        int column =
+            ui_max(view->left, convert_time_to_column(view, time_ns) - ui_width(label) / 2);
         shape_write_if_blank(canvas, row, ui_min(column, canvas->columns - ui_width(label)),
                              STYLE_MUTED, label);
     }
@@ -389,7 +400,7 @@ static int find_selected_request(const struct stage *stage, const struct waterfa
 {
     unsigned item = 0;
     for (int i = 0; i < view->requests.count; i++)
-        if (has_handshake(&view->requests.list[i]) && ++item == stage->selected)
+        if (request_has_handshake(&view->requests.list[i]) && ++item == stage->selected)
             return i;
     return -1;
 }
@@ -398,7 +409,7 @@ static void draw_waterfall(struct stage *stage, unsigned side, struct canvas *ca
 {
     struct waterfall view;
     if (stage->open || canvas->rows < 4 || canvas->columns < WATERFALL_MIN_COLUMNS ||
-        !waterfall_take(stage, side, canvas->columns, &view)) {
+        !read_waterfall_state(stage, side, canvas->columns, &view)) {
         picture_stairs.draw(stage, side, canvas);
         return;
     }
@@ -408,7 +419,7 @@ static void draw_waterfall(struct stage *stage, unsigned side, struct canvas *ca
     int rows = ui_min(view.expected, canvas->rows - detail_rows);
     draw_request_rows(stage, &view, canvas, ui_max(0, selected + 1 - rows), rows);
     if (!detail_rows) {
-        draw_totals(stage, &view, canvas, rows);
+        draw_total_time_labels(stage, &view, canvas, rows);
         draw_time_axis(stage, &view, canvas, rows + !view.has_pauses);
     }
     draw_phase_legend(stage, &view, canvas, rows);
@@ -436,7 +447,7 @@ static unsigned count_handshakes(const struct stage *stage)
         return 0;
     captured_read_requests(stage, 0, &ends, &requests);
     for (int i = 0; i < requests.count; i++)
-        count += has_handshake(&requests.list[i]);
+        count += request_has_handshake(&requests.list[i]);
     return count;
 }
 
