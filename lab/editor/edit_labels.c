@@ -104,7 +104,7 @@ static bool add_save_point_label(struct text *to, const char *value, enum langua
     return true;
 }
 
-static bool lists_components(const struct world *world, const char *list)
+static bool is_list_of_component_names(const struct world *world, const char *list)
 {
     char name[NAME_BYTES];
     while (text_list_next(&list, name, sizeof name))
@@ -113,7 +113,7 @@ static bool lists_components(const struct world *world, const char *list)
     return true;
 }
 
-static void add_round_duration(struct text *to, uint64_t time_ns, enum language language)
+static void format_round_duration(struct text *to, uint64_t time_ns, enum language language)
 {
     static const struct {
         uint64_t seconds;
@@ -132,8 +132,8 @@ static void add_round_duration(struct text *to, uint64_t time_ns, enum language 
 }
 
 /* A setting is a round number, which the format of measurements would show as "104 MB". */
-static void add_round_number(struct text *to, uint64_t number, enum unit unit,
-                             enum language language)
+static void format_round_number(struct text *to, uint64_t number, enum unit unit,
+                                enum language language)
 {
     const uint64_t mib = 1 << 20, gib = 1 << 30;
     if ((unit == UNIT_REDIS || unit == UNIT_JVM) && number % mib == 0) {
@@ -143,7 +143,7 @@ static void add_round_number(struct text *to, uint64_t number, enum unit unit,
         value_add_screen(to, &(struct value){UNIT_COUNT, .number = (int64_t)(number / RATE_ONE)});
         text_add(to, "/s");
     } else if (unit == UNIT_MS || unit == UNIT_SECONDS || unit == UNIT_DURATION) {
-        add_round_duration(to, unit == UNIT_MS ? number * MS_NS : number, language);
+        format_round_duration(to, unit == UNIT_MS ? number * MS_NS : number, language);
     } else if (unit == UNIT_RATE || unit == UNIT_PERCENT) {
         value_add_exact(to, number, unit, NULL);
     } else {
@@ -160,7 +160,7 @@ static bool add_number_label(struct text *to, const struct parameter *parameter,
     if (parameter->unit == UNIT_TEXT || parameter->unit == UNIT_CHOICE ||
         !value_parse(value, parameter->unit, NULL, &number, &error))
         return false;
-    add_round_number(to, number, parameter->unit, language);
+    format_round_number(to, number, parameter->unit, language);
     if (row && row->noun[language])
         text_printf(to, tr(language, number == 1 ? " %s" : " %ss", "%s"), row->noun[language]);
     return true;
@@ -181,5 +181,5 @@ bool edit_add_value_label(struct text *to, const struct world *world, uint32_t i
         add_number_label(to, parameter, find_setting_label(world, id, key), value, language))
         return true;
     text_add(to, value);
-    return lists_components(world, value);
+    return is_list_of_component_names(world, value);
 }

@@ -31,7 +31,7 @@ static bool connection_evict_if_expired(struct world *world, uint32_t id, uint32
     return true;
 }
 
-static void eviction_schedule(struct world *world, uint32_t id)
+static void idle_eviction_schedule(struct world *world, uint32_t id)
 {
     struct calls *calls = calls_of(world, id);
     if (calls->eviction.interval_ns != 0 && calls->eviction.timer == 0)
@@ -46,7 +46,7 @@ COLD void call_idle_evict_before_lending(struct world *world, uint32_t id, uint3
     const uint32_t *next = &call_target_at(world, id, target)->idle;
     while (*next != 0 && connection_evict_if_expired(world, id, *next))
         continue;
-    eviction_schedule(world, id);
+    idle_eviction_schedule(world, id);
 }
 
 COLD void call_idle_evict_in_background(struct world *world, uint32_t id, bool stopped)
@@ -56,5 +56,5 @@ COLD void call_idle_evict_in_background(struct world *world, uint32_t id, bool s
     calls->eviction.timer = 0;
     for (uint32_t index = 1; !stopped && index <= calls->connections.used; index++)
         connection_evict_if_expired(world, id, index);
-    eviction_schedule(world, id);
+    idle_eviction_schedule(world, id);
 }

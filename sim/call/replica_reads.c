@@ -23,8 +23,8 @@ struct replica_scan {
     uint16_t has_scanned; /* The first request has been answered or has failed. */
 };
 
-static struct replica_scan *replica_scan_of(const struct world *world,
-                                            const struct call_target *target)
+static struct replica_scan *replica_scan_get(const struct world *world,
+                                             const struct call_target *target)
 {
     assert(target->replica_scan != 0);
     return arena_at(&world->region, target->replica_scan);
@@ -32,33 +32,37 @@ static struct replica_scan *replica_scan_of(const struct world *world,
 
 /* --- scanning --------------------------------------------------------------------------------- */
 
-static void scan_timer_set(struct world *world, uint32_t id, uint32_t index, uint64_t delay_ns)
+static void replica_scan_set_timer(struct world *world, uint32_t id, uint32_t index,
+                                   uint64_t delay_ns)
 {
-    struct replica_scan *scan = replica_scan_of(world, call_target_at(world, id, index));
+    struct replica_scan *scan = replica_scan_get(world, call_target_at(world, id, index));
     world_cancel_timer(world, &scan->timer);
     scan->timer = world_after(world, delay_ns, id, (uint8_t)calls_of(world, id)->event,
                               &(struct payload){.u32 = {0, 0, index}});
 }
 
-static void scan_request_send(struct world *world, uint32_t id, const struct call_target *target)
+static void replica_scan_send_request(struct world *world, uint32_t id,
+                                      const struct call_target *target)
 {
+    assert(replica_scan_get(world, target)->socket != 0);
     const bool is_cluster = target->settings.lookup == LOOKUP_CLUSTER;
     const enum resp_type type = is_cluster ? RESP_CLUSTER_SLOTS : RESP_GET_REPLICAS;
     const struct message request = {.bytes = resp_request_bytes(type, 0, 0),
                                     .type = (uint16_t)type,
                                     .flags = is_cluster ? RESP_SLOTS_OF_REPLICAS : 0};
-    tcp_send(world, replica_scan_of(world, target)->socket, id, &request);
+    tcp_send(world, replica_scan_get(world, target)->socket, id, &request);
 }
 
-static void scan_begin(struct world *world, uint32_t id, uint32_t index)
+static void replica_scan_begin(struct world *world, uint32_t id, uint32_t index)
 {
     const struct call_target *target = call_target_at(world, id, index);
-    struct replica_scan *scan = replica_scan_of(world, target);
+    struct replica_scan *scan = replica_scan_get(world, target);
     const char *names = call_target_names(world, target);
+    assert(!scan->is_scanning);
     scan->is_scanning = 1;
-    scan_timer_set(world, id, index, SCAN_TIMEOUT_NS);
+    replica_scan_set_timer(world, id, index, SCAN_TIMEOUT_NS);
     if (scan->socket != 0) {
-        scan_request_send(world, id, target);
+        replica_scan_send_request(world, id, target);
         return;
     }
     assert(names_count(names) != 0);
@@ -68,26 +72,26 @@ static void scan_begin(struct world *world, uint32_t id, uint32_t index)
         tcp_set_cookie(world, scan->socket, id, CALL_COOKIE_BIT | SCAN_COOKIE_BIT | index);
 }
 
-static void scan_finish(struct world *world, uint32_t id, uint32_t index)
+static void replica_scan_finish(struct world *world, uint32_t id, uint32_t index)
 {
     const struct call_target *target = call_target_at(world, id, index);
-    struct replica_scan *scan = replica_scan_of(world, target);
+    struct replica_scan *scan = replica_scan_get(world, target);
     scan->is_scanning = 0;
     scan->has_scanned = 1;
-    scan_timer_set(world, id, index,
-                   target->settings.lookup == LOOKUP_CLUSTER ? CLUSTER_SCAN_INTERVAL_NS
-                                                             : SENTINEL_SCAN_INTERVAL_NS);
+    replica_scan_set_timer(world, id, index,
+                           target->settings.lookup == LOOKUP_CLUSTER ? CLUSTER_SCAN_INTERVAL_NS
+                                                                     : SENTINEL_SCAN_INTERVAL_NS);
 }
 
 /* The known replicas stay in use, and the next scan asks the next address. */
-static void scan_fail(struct world *world, uint32_t id, uint32_t index)
+static void replica_scan_fail(struct world *world, uint32_t id, uint32_t index)
 {
-    struct replica_scan *scan = replica_scan_of(world, call_target_at(world, id, index));
+    struct replica_scan *scan = replica_scan_get(world, call_target_at(world, id, index));
     if (scan->socket != 0)
         tcp_close(world, scan->socket, id);
     scan->socket = 0;
     scan->turn++;
-    scan_finish(world, id, index);
+    replica_scan_finish(world, id, index);
 }
 
 bool replicas_are_known(struct world *world, uint32_t id, uint32_t index)
@@ -96,46 +100,46 @@ bool replicas_are_known(struct world *world, uint32_t id, uint32_t index)
     if (calls_of(world, id)->read_mode == READ_MODE_MASTER)
         return true;
     if (target->replica_scan != 0)
-        return replica_scan_of(world, target)->has_scanned != 0;
+        return replica_scan_get(world, target)->has_scanned != 0;
     target->replica_scan = arena_take(&world->region, sizeof(struct replica_scan));
     if (target->replica_scan != 0)
-        scan_begin(world, id, index);
+        replica_scan_begin(world, id, index);
     return false;
 }
 
 void replica_scan_timer_fired(struct world *world, uint32_t id, uint32_t index, bool stopped)
 {
     struct call_target *target = call_target_at(world, id, index);
-    struct replica_scan *scan = replica_scan_of(world, target);
+    struct replica_scan *scan = replica_scan_get(world, target);
     scan->timer = 0;
     if (stopped)
-        scan_timer_set(world, id, index, SENTINEL_SCAN_INTERVAL_NS);
+        replica_scan_set_timer(world, id, index, SENTINEL_SCAN_INTERVAL_NS);
     else if (calls_of(world, id)->read_mode == READ_MODE_MASTER ||
              target->settings.lookup == LOOKUP_DIRECT)
         replica_scan_stop(world, id, target, true);
     else if (scan->is_scanning)
-        scan_fail(world, id, index);
+        replica_scan_fail(world, id, index);
     else
-        scan_begin(world, id, index);
+        replica_scan_begin(world, id, index);
 }
 
 void replica_scan_socket(struct world *world, uint32_t id, uint32_t index, uint32_t socket,
                          enum socket_event what)
 {
     const struct call_target *target = call_target_at(world, id, index);
-    if (target->replica_scan == 0 || replica_scan_of(world, target)->socket != socket)
+    if (target->replica_scan == 0 || replica_scan_get(world, target)->socket != socket)
         return;
-    struct replica_scan *scan = replica_scan_of(world, target);
+    struct replica_scan *scan = replica_scan_get(world, target);
     struct message reply;
     if (what == SOCKET_CONNECTED)
-        scan_request_send(world, id, target);
+        replica_scan_send_request(world, id, target);
     if (what == SOCKET_FAILED || what == SOCKET_RESET)
         scan->socket = 0;
     if (what == SOCKET_FAILED || what == SOCKET_RESET || what == SOCKET_CLOSED)
-        scan_fail(world, id, index);
+        replica_scan_fail(world, id, index);
     while (what == SOCKET_READABLE && tcp_receive(world, socket, id, &reply)) {
         if (reply.type != RESP_REPLICAS && reply.type != RESP_SLOTS) {
-            scan_fail(world, id, index);
+            replica_scan_fail(world, id, index);
             return;
         }
         const struct slot_range *ranges = payload_of(world, &reply);
@@ -145,7 +149,7 @@ void replica_scan_socket(struct world *world, uint32_t id, uint32_t index, uint3
             if (row != NULL)
                 *row = ranges[i];
         }
-        scan_finish(world, id, index);
+        replica_scan_finish(world, id, index);
     }
 }
 
@@ -154,7 +158,7 @@ void replica_scan_stop(struct world *world, uint32_t id, struct call_target *tar
 {
     if (target->replica_scan == 0)
         return;
-    struct replica_scan *scan = replica_scan_of(world, target);
+    struct replica_scan *scan = replica_scan_get(world, target);
     if (closes_socket && scan->socket != 0)
         tcp_close(world, scan->socket, id);
     world_cancel_timer(world, &scan->timer);
@@ -165,8 +169,8 @@ void replica_scan_stop(struct world *world, uint32_t id, struct call_target *tar
 
 /* --- reading ---------------------------------------------------------------------------------- */
 
-static bool call_only_reads(const struct world *world, const struct call_target *target,
-                            const struct outgoing_call *call)
+static bool call_is_read_only(const struct world *world, const struct call_target *target,
+                              const struct outgoing_call *call)
 {
     const struct message *message = &call->request.message;
     if (call_has(call, CALL_HEALTH | CALL_PIPELINED))
@@ -190,9 +194,9 @@ uint32_t replica_choose(struct world *world, uint32_t id, const struct call_targ
                         const struct outgoing_call *call)
 {
     const enum read_mode mode = (enum read_mode)calls_of(world, id)->read_mode;
-    if (mode == READ_MODE_MASTER || !call_only_reads(world, target, call))
+    if (mode == READ_MODE_MASTER || !call_is_read_only(world, target, call))
         return 0;
-    struct replica_scan *scan = replica_scan_of(world, target);
+    struct replica_scan *scan = replica_scan_get(world, target);
     const uint32_t slot = call_slot(call);
     uint32_t count = mode == READ_MODE_MASTER_SLAVE;
     for (uint32_t i = 0; i < scan->replicas.count; i++)

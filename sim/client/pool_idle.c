@@ -7,7 +7,7 @@
 #include "sim/engine/hot.h"
 
 /* An HTTP/2 or HTTP/3 connection is idle only while it has no stream. */
-static bool place_evict_if_expired(struct world *world, uint32_t id, uint32_t place)
+static bool pool_evict_connection_if_expired(struct world *world, uint32_t id, uint32_t place)
 {
     const struct place *p = place_at(world, client_of(world, id), place);
     const uint64_t idle_ns = world->now_ns - p->since_ns;
@@ -33,7 +33,7 @@ static void pool_schedule_eviction(struct world *world, uint32_t id)
 COLD bool pool_evict_before_lending(struct world *world, uint32_t id, uint32_t place)
 {
     pool_schedule_eviction(world, id);
-    return place_evict_if_expired(world, id, place);
+    return pool_evict_connection_if_expired(world, id, place);
 }
 
 COLD void pool_evict_in_background(struct world *world, uint32_t id)
@@ -44,6 +44,6 @@ COLD void pool_evict_in_background(struct world *world, uint32_t id)
         parameter_get(world, id, CLIENT_HTTP_POOL + IDLE_EVICT_IN_BACKGROUND) == 0)
         return;
     for (uint32_t place = 1; c->state == CLIENT_RUNNING && place <= c->place_limit; place++)
-        place_evict_if_expired(world, id, place);
+        pool_evict_connection_if_expired(world, id, place);
     pool_schedule_eviction(world, id);
 }

@@ -197,7 +197,7 @@ static uint64_t count_recoverable_writes(struct ledger_survey *survey)
     return held > counted ? held - counted : 0;
 }
 
-static void survey_member(struct ledger_survey *survey, struct ledger_loss *loss)
+static void survey_add_member_loss(struct ledger_survey *survey, struct ledger_loss *loss)
 {
     const struct world *world = survey->world;
     const struct ledger_keeper *keeper = member_keeper(world, survey->member);
@@ -219,8 +219,9 @@ static void survey_member(struct ledger_survey *survey, struct ledger_loss *loss
     }
 }
 
-static struct ledger_loss survey_selection(const struct world *world,
-                                           const struct selection *selection, uint64_t *causes)
+static struct ledger_loss compute_loss_of_selection(const struct world *world,
+                                                    const struct selection *selection,
+                                                    uint64_t *causes)
 {
     struct ledger_loss loss = {0};
     for (uint32_t i = 0; (i = selection_next_account(world, selection, i)) != 0;) {
@@ -240,45 +241,47 @@ static struct ledger_loss survey_selection(const struct world *world,
             continue;
         struct ledger_survey survey = {.world = world, .selection = selection, .member = member};
         survey.causes = causes;
-        survey_member(&survey, &loss);
+        survey_add_member_loss(&survey, &loss);
     }
     return loss;
 }
 
-static struct ledger_loss survey_client(const struct world *world, uint32_t client, unsigned writes,
-                                        uint64_t *causes)
+static struct ledger_loss compute_loss_of_client(const struct world *world, uint32_t client,
+                                                 unsigned writes, uint64_t *causes)
 {
     const struct selection selection = {.client = ledger_client(world, client), .writes = writes};
     return selection.client == NULL ? (struct ledger_loss){0}
-                                    : survey_selection(world, &selection, causes);
+                                    : compute_loss_of_selection(world, &selection, causes);
 }
 
 struct ledger_loss survey_client_writes(const struct world *world, uint32_t client, bool served,
                                         uint64_t causes[LOST_CAUSES])
 {
-    return survey_client(world, client, served ? SELECT_SERVED : SELECT_OWN, causes);
+    return compute_loss_of_client(world, client, served ? SELECT_SERVED : SELECT_OWN, causes);
 }
 
 struct ledger_loss ledger_loss_of_client(const struct world *world, uint32_t client)
 {
-    return survey_client(world, client, SELECT_OWN | SELECT_SERVED, NULL);
+    return compute_loss_of_client(world, client, SELECT_OWN | SELECT_SERVED, NULL);
 }
 
 struct ledger_loss ledger_loss_of_all(const struct world *world)
 {
-    return ledger_root(world) == NULL ? (struct ledger_loss){0}
-                                      : survey_selection(world, &(struct selection){0}, NULL);
+    return ledger_root(world) == NULL
+               ? (struct ledger_loss){0}
+               : compute_loss_of_selection(world, &(struct selection){0}, NULL);
 }
 
 struct ledger_loss ledger_loss_of_store(const struct world *world, uint32_t id)
 {
     const struct selection selection = {.authority = ledger_member(world, id)};
     return selection.authority == 0 ? (struct ledger_loss){0}
-                                    : survey_selection(world, &selection, NULL);
+                                    : compute_loss_of_selection(world, &selection, NULL);
 }
 
 /* A write is lost when the last disk that held it is, and otherwise when its store went down. */
-static uint64_t find_loss_ns(const struct world *world, uint32_t member, enum ledger_cause cause)
+static uint64_t find_time_of_loss_ns(const struct world *world, uint32_t member,
+                                     enum ledger_cause cause)
 {
     uint64_t loss_ns = member_at(world, member)->down_ns;
     for (uint32_t id = 0; cause == LOST_DISK && (id = component_next(world, id, KIND_NONE)) != 0;)
@@ -308,7 +311,7 @@ bool ledger_of_now(const struct world *world, uint64_t write, struct ledger_life
         life->lost = 1;
         life->state = WRITE_GONE;
         life->cause = (uint16_t)cause;
-        life->lost_at_ns = find_loss_ns(world, member, (enum ledger_cause)cause);
+        life->lost_at_ns = find_time_of_loss_ns(world, member, (enum ledger_cause)cause);
     }
     return true;
 }

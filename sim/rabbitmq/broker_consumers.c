@@ -8,8 +8,8 @@
 
 #include "sim/rabbitmq/broker.h"
 
-static uint32_t *consumer_unacked(const struct world *world, const struct channel *c,
-                                  uint32_t consumer)
+static uint32_t *consumer_get_unacked_counter(const struct world *world, const struct channel *c,
+                                              uint32_t consumer)
 {
     assert(consumer < c->unacked_counts.count);
     return vector_at_sized(&world->region, &c->unacked_counts, consumer, sizeof(uint32_t));
@@ -17,14 +17,15 @@ static uint32_t *consumer_unacked(const struct world *world, const struct channe
 
 /* Gives the entry to the connection's next consumer that is below its prefetch limit.  Returns
  * false when the connection's turn is over. */
-static bool consumer_assign(struct world *world, struct channel *c, struct entry *e)
+static bool channel_assign_next_consumer(struct world *world, struct channel *c, struct entry *e)
 {
+    assert(c->consumer_count > 1);
     if (!vector_reach(&world->region, &c->unacked_counts, c->consumer_count - 1, sizeof(uint32_t)))
         return false; /* The region is full, so the world stops. */
     bool is_full = c->prefetch != 0 && c->in_hand >= c->prefetch * c->consumer_count;
     while (!is_full && c->next_consumer < c->consumer_count) {
         uint32_t consumer = c->next_consumer++;
-        uint32_t *unacked = consumer_unacked(world, c, consumer);
+        uint32_t *unacked = consumer_get_unacked_counter(world, c, consumer);
         if (c->prefetch != 0 && *unacked >= c->prefetch)
             continue;
         *unacked += (c->flags & CHANNEL_NO_ACK) == 0;
@@ -45,7 +46,7 @@ uint32_t consumers_assign(struct world *world, struct broker *b, struct entry *e
             continue;
         if (c->consumer_count > 1) {
             visits += c->next_consumer != 0; /* Its earlier consumers come after all others. */
-            if (!consumer_assign(world, c, e))
+            if (!channel_assign_next_consumer(world, c, e))
                 continue;
             b->turn = channel - 1;
             return channel;
@@ -61,6 +62,6 @@ uint32_t consumers_assign(struct world *world, struct broker *b, struct entry *e
 
 void consumers_release(const struct world *world, struct channel *c, const struct entry *e)
 {
-    assert(*consumer_unacked(world, c, e->consumer) != 0);
-    --*consumer_unacked(world, c, e->consumer);
+    assert(*consumer_get_unacked_counter(world, c, e->consumer) != 0);
+    --*consumer_get_unacked_counter(world, c, e->consumer);
 }

@@ -3,7 +3,7 @@
 #include "sim/rabbitmq/broker.h"
 
 /* A start looks for the same file (index_open, raft_log_open). */
-static bool broker_lost_files(const struct world *world, uint32_t id)
+static bool broker_has_lost_files(const struct world *world, uint32_t id)
 {
     char name[48];
     if (file_gone_ns(world, id) == 0)
@@ -24,8 +24,8 @@ static bool raft_log_has_command(const struct world *world, uint32_t id, uint32_
 }
 
 /* All nodes of a quorum queue share one copy of a message, which lives while any log has it. */
-static void list_raft_messages(const struct world *world, uint32_t id,
-                               struct destroyed_copies *copies)
+static void list_destroyed_raft_messages(const struct world *world, uint32_t id,
+                                         struct destroyed_copies *copies)
 {
     const struct raft *raft = raft_of(world, id);
     uint32_t first = raft->cut + 1;
@@ -33,7 +33,7 @@ static void list_raft_messages(const struct world *world, uint32_t id,
      * has lost its files counts as well if it comes earlier, because it lists these messages. */
     for (uint32_t other = 0; (other = component_next(world, other, KIND_RABBITMQ)) != 0;) {
         if (other == id || !raft_together(world, id, other) ||
-            (other > id && broker_lost_files(world, other)))
+            (other > id && broker_has_lost_files(world, other)))
             continue;
         for (uint32_t index = raft_last(raft); index >= first; index--)
             if (raft_log_has_command(world, other, index, raft_slot(world, raft, index)->command)) {
@@ -54,10 +54,10 @@ static void list_raft_messages(const struct world *world, uint32_t id,
 void broker_list_destroyed(const struct world *world, uint32_t id, struct destroyed_copies *copies)
 {
     const struct broker *broker = broker_of(world, id);
-    if (!broker_lost_files(world, id))
+    if (!broker_has_lost_files(world, id))
         return;
     if (raft_is(world, id)) {
-        list_raft_messages(world, id, copies);
+        list_destroyed_raft_messages(world, id, copies);
         return;
     }
     /* The crash has returned every message that the index held to the ready list. */

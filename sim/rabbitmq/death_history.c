@@ -14,7 +14,7 @@ struct death {
     uint32_t logged_starts; /* This is the broker's `starts` + 1 when it logged the cycle. */
 };
 
-static struct death *death_at(const struct world *world, ref history)
+static struct death *death_history_get_entry(const struct world *world, ref history)
 {
     assert(history != 0);
     return arena_at(&world->region, history);
@@ -30,19 +30,21 @@ ref death_history_append(struct world *world, uint32_t broker, ref history)
     struct broker *b = broker_of(world, broker);
     uint32_t queue = raft_root(world, broker);
     /* A broker that restarts puts its unsent dead letters back, so they expire a second time. */
-    if (history != 0 && death_is_in_queue(world, death_at(world, history), queue))
+    if (history != 0 && death_is_in_queue(world, death_history_get_entry(world, history), queue))
         return history;
-    for (ref known = b->deaths; known != 0; known = death_at(world, known)->next_of_broker)
-        if (death_at(world, known)->earlier == history &&
-            death_is_in_queue(world, death_at(world, known), queue))
+    for (ref known = b->deaths; known != 0;
+         known = death_history_get_entry(world, known)->next_of_broker)
+        if (death_history_get_entry(world, known)->earlier == history &&
+            death_is_in_queue(world, death_history_get_entry(world, known), queue))
             return known;
     ref longer = arena_take(&world->region, sizeof(struct death));
     if (longer == 0)
         return 0;
-    *death_at(world, longer) = (struct death){.queue = queue,
-                                              .queue_order = component_at(world, queue)->order,
-                                              .earlier = history,
-                                              .next_of_broker = b->deaths};
+    *death_history_get_entry(world, longer) =
+        (struct death){.queue = queue,
+                       .queue_order = component_at(world, queue)->order,
+                       .earlier = history,
+                       .next_of_broker = b->deaths};
     b->deaths = longer;
     return longer;
 }
@@ -50,8 +52,8 @@ ref death_history_append(struct world *world, uint32_t broker, ref history)
 bool death_history_has_queue(const struct world *world, ref history, uint32_t broker)
 {
     uint32_t queue = raft_root(world, broker);
-    for (; history != 0; history = death_at(world, history)->earlier)
-        if (death_is_in_queue(world, death_at(world, history), queue))
+    for (; history != 0; history = death_history_get_entry(world, history)->earlier)
+        if (death_is_in_queue(world, death_history_get_entry(world, history), queue))
             return true;
     return false;
 }
@@ -59,14 +61,14 @@ bool death_history_has_queue(const struct world *world, ref history, uint32_t br
 void death_history_log_cycle(struct world *world, uint32_t broker, ref history, uint32_t target)
 {
     uint32_t starts = broker_of(world, broker)->starts + 1;
-    if (death_at(world, history)->logged_starts == starts)
+    if (death_history_get_entry(world, history)->logged_starts == starts)
         return;
-    death_at(world, history)->logged_starts = starts;
+    death_history_get_entry(world, history)->logged_starts = starts;
     char queues[160];
     struct text text = TEXT(queues);
     text_printf(&text, "<<\"%s\">>", component_at(world, raft_root(world, target))->name);
-    for (; history != 0; history = death_at(world, history)->earlier) {
-        const struct death *death = death_at(world, history);
+    for (; history != 0; history = death_history_get_entry(world, history)->earlier) {
+        const struct death *death = death_history_get_entry(world, history);
         if (death_is_in_queue(world, death, death->queue))
             text_printf(&text, ",<<\"%s\">>", component_at(world, death->queue)->name);
     }

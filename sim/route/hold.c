@@ -53,7 +53,7 @@ void hold_make_retry(struct world *world, const struct held_run *held, uint32_t 
 
 /* Only the databases know which statements wait. The statement of a called route counts as that of
  * its caller, whose request it has. */
-static bool waits_for_row_lock(const struct world *world, const struct run *run)
+static bool run_is_waiting_for_row_lock(const struct world *world, const struct run *run)
 {
     bool is_calling = run_step(world, run)->type == STEP_CALL;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
@@ -79,7 +79,7 @@ static enum hold_state get_hold_state(const struct world *world, const struct ru
         return HOLD_BUSY;
     bool is_blocked = run->wait == RUN_WAIT_LOCK || run->wait == RUN_WAIT_CACHE_FILL ||
                       (run->wait == RUN_WAIT_POOL && pools->pending > pools->idle) ||
-                      waits_for_row_lock(world, run);
+                      run_is_waiting_for_row_lock(world, run);
     return is_blocked ? HOLD_BLOCKED : HOLD_BUSY;
 }
 

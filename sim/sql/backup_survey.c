@@ -27,7 +27,8 @@ static bool find_next_backup(const struct world *world, struct backup_cursor *cu
 }
 
 /* Returns how far the archived log continues a backup without a gap. */
-static struct tip extend_by_archives(const struct world *world, const struct backup_label *base)
+static struct tip extend_backup_with_archived_logs(const struct world *world,
+                                                   const struct backup_label *base)
 {
     struct tip tip = base->tip;
     /* WAL cannot be replayed on top of a pg_dump. */
@@ -82,7 +83,7 @@ uint64_t backup_count_writes(const struct world *world, uint32_t member,
         if (cursor.label.kind == BACKUP_ARCHIVE ||
             !ledger_are_kin(world, member, cursor.label.member))
             continue;
-        const struct tip tip = extend_by_archives(world, &cursor.label);
+        const struct tip tip = extend_backup_with_archived_logs(world, &cursor.label);
         if (tip.count == 0 || vault_record(world, tip, tip.count)->time_ns < best_ns)
             continue;
         best = tip;

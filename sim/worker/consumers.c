@@ -13,8 +13,8 @@ struct consumer {
     uint32_t running;     /* It exceeds 1 only while tasks from before a new setting finish. */
 };
 
-static struct consumer *consumer_at(const struct world *world, const struct worker *w,
-                                    uint32_t index)
+static struct consumer *worker_get_consumer(const struct world *world, const struct worker *w,
+                                            uint32_t index)
 {
     assert(index < w->consumers.count);
     return vector_at_sized(&world->region, &w->consumers, index, sizeof(struct consumer));
@@ -29,7 +29,7 @@ uint32_t consumers_wanted(const struct world *world, uint32_t id)
 void consumer_buffer_task(struct world *world, uint32_t id, uint32_t task)
 {
     struct task *t = tasks_at(world, id, task);
-    struct consumer *consumer = consumer_at(world, worker_of(world, id), t->consumer);
+    struct consumer *consumer = worker_get_consumer(world, worker_of(world, id), t->consumer);
     t->next_buffered = 0;
     if (consumer->first == 0)
         consumer->first = task;
@@ -48,7 +48,7 @@ void consumers_reset(struct world *world, uint32_t id)
         return;
     for (uint32_t task = w->running.first; task != 0; task = tasks_at(world, id, task)->after) {
         tasks_at(world, id, task)->consumer %= count;
-        consumer_at(world, w, tasks_at(world, id, task)->consumer)->running++;
+        worker_get_consumer(world, w, tasks_at(world, id, task)->consumer)->running++;
     }
     for (uint32_t task = w->waiting.first; task != 0; task = tasks_at(world, id, task)->after) {
         tasks_at(world, id, task)->consumer %= count;
@@ -60,10 +60,11 @@ void consumers_start_tasks(struct world *world, uint32_t id)
 {
     struct worker *w = worker_of(world, id);
     for (uint32_t i = 0; w->waiting.first != 0 && i < w->consumers.count; i++) {
-        struct consumer *consumer = consumer_at(world, w, i);
+        struct consumer *consumer = worker_get_consumer(world, w, i);
         uint32_t task = consumer->first;
         if (task == 0 || consumer->running != 0)
             continue;
+        assert(tasks_at(world, id, task)->consumer == i);
         consumer->first = tasks_at(world, id, task)->next_buffered;
         consumer->running = 1;
         tasks_start(world, id, task);
@@ -73,7 +74,7 @@ void consumers_start_tasks(struct world *world, uint32_t id)
 void consumer_end_task(struct world *world, uint32_t id, uint32_t task)
 {
     struct consumer *consumer =
-        consumer_at(world, worker_of(world, id), tasks_at(world, id, task)->consumer);
+        worker_get_consumer(world, worker_of(world, id), tasks_at(world, id, task)->consumer);
     assert(consumer->running != 0);
     consumer->running--;
 }

@@ -34,7 +34,7 @@ static bool is_one_of(char c, const char *set)
 
 /* Appends one character, or `?` in place of an unprintable byte.  Returns the bytes that it used.
  */
-static size_t printable_append(struct text *to, const char *at)
+static size_t append_printable_character(struct text *to, const char *at)
 {
     size_t bytes = is_one_of(*at, "\t\n") ? 1 : printable_bytes(at);
     text_add_bytes(to, bytes ? at : "?", bytes ? bytes : 1);
@@ -66,7 +66,7 @@ static bool is_soft_break(const struct escaper *escaper, const char *at)
 }
 
 /* Returns the code point of whitespace that a parser would strip or end the line at, or 0. */
-static ucs4_t whitespace_to_encode(const struct escaper *escaper, const char *at)
+static ucs4_t find_whitespace_to_encode(const struct escaper *escaper, const char *at)
 {
     ucs4_t code = 0;
     int bytes = u8_strmbtouc(&code, (const uint8_t *)at);
@@ -79,14 +79,14 @@ static ucs4_t whitespace_to_encode(const struct escaper *escaper, const char *at
 
 static bool is_literal_space(const struct escaper *escaper, const char *at)
 {
-    return *at == ' ' && !whitespace_to_encode(escaper, at);
+    return *at == ' ' && !find_whitespace_to_encode(escaper, at);
 }
 
 /* --- Markup ----------------------------------------------------------------------------------- */
 
 /* Returns the character that would turn a line into a list, heading, quote, rule, fence, table,
  * HTML block, task or link definition, or NULL. */
-static const char *block_marker_find(const char *line)
+static const char *find_block_marker(const char *line)
 {
     size_t digits = strspn(line, DIGITS);
     const char *after = line + (*line == '#' ? strspn(line, "#") : digits + (line[digits] != 0));
@@ -107,8 +107,9 @@ struct delimiter_run {
 };
 
 /* Reads the run of `*`, `_` or `~` around `at`.  When in doubt, it can both open and close. */
-static struct delimiter_run delimiter_run_read(const struct escaper *escaper, const char *at)
+static struct delimiter_run read_delimiter_run(const struct escaper *escaper, const char *at)
 {
+    assert(is_one_of(*at, DELIMITERS));
     const char *first = at, *end = at;
     while (first > escaper->start && first[-1] == *at)
         first--;
@@ -131,7 +132,7 @@ static bool has_delimiter_pair(const struct escaper *escaper, char delimiter)
         (delimiter == '*' && escaper->has_marks && strchr(escaper->start, BOLD_OPEN)))
         return true;
     for (const char *at = escaper->start; (at = strchr(at, delimiter)) != NULL;) {
-        struct delimiter_run run = delimiter_run_read(escaper, at);
+        struct delimiter_run run = read_delimiter_run(escaper, at);
         if (is_open && run.can_close)
             return true;
         is_open |= run.can_open;
@@ -153,7 +154,7 @@ static bool needs_backslash(const struct escaper *escaper, const char *at)
     case '*':
     case '_':
     case '~': {
-        struct delimiter_run run = delimiter_run_read(escaper, at);
+        struct delimiter_run run = read_delimiter_run(escaper, at);
         return (run.can_open || run.can_close) &&
                escaper->has_pair[strchr(DELIMITERS, *at) - DELIMITERS];
     }
@@ -179,21 +180,21 @@ static bool needs_backslash(const struct escaper *escaper, const char *at)
 
 /* GitHub links a bare URL up to the next space, and reads no escapes or formatting inside it.  A
  * URL that would be damaged by that stays text, because its `://` or `www.` is escaped. */
-static bool starts_damaged_autolink(const struct escaper *escaper, const char *at)
+static bool is_start_of_unsafe_autolink(const struct escaper *escaper, const char *at)
 {
     if (strncmp(at, "://", 3) != 0 &&
         !(*at == '.' && at - escaper->start >= 3 && strncmp(at - 3, "www", 3) == 0))
         return false;
     for (; *at && !is_literal_space(escaper, at); at++)
         if ((unsigned char)*at < ' ' || needs_backslash(escaper, at) ||
-            whitespace_to_encode(escaper, at))
+            find_whitespace_to_encode(escaper, at))
             return true;
     return *at == 0 && escaper->context == MARKDOWN_INLINE;
 }
 
 /* --- Code and links --------------------------------------------------------------------------- */
 
-static size_t backticks_longest_run(const char *code, const char *end)
+static size_t measure_longest_backtick_run(const char *code, const char *end)
 {
     size_t longest = 0;
     for (size_t run = 0; code < end; code++) {
@@ -204,34 +205,36 @@ static size_t backticks_longest_run(const char *code, const char *end)
 }
 
 /* A parser removes one space from each end of a code span that has both and is not blank. */
-static bool loses_end_spaces(const char *code, const char *end)
+static bool code_span_loses_end_spaces(const char *code, const char *end)
 {
     return is_one_of(*code, " \n") && is_one_of(end[-1], " \n") && code + strspn(code, " \n") < end;
 }
 
-static void code_span_append(struct text *to, const char *code, const char *end, bool is_in_cell)
+static void append_escaped_code_span(struct text *to, const char *code, const char *end,
+                                     bool is_in_cell)
 {
+    assert(code <= end);
     if (code == end)
         return;
-    size_t backticks = backticks_longest_run(code, end) + 1;
-    bool is_padded = *code == '`' || end[-1] == '`' || loses_end_spaces(code, end);
+    size_t backticks = measure_longest_backtick_run(code, end) + 1;
+    bool is_padded = *code == '`' || end[-1] == '`' || code_span_loses_end_spaces(code, end);
     text_add_repeated(to, '`', backticks);
     text_add(to, is_padded ? " " : "");
     while (code < end) {
         text_add(to, *code == '|' && is_in_cell ? "\\" : "");
-        code += printable_append(to, *code == '\n' ? " " : code);
+        code += append_printable_character(to, *code == '\n' ? " " : code);
     }
     text_add(to, is_padded ? " " : "");
     text_add_repeated(to, '`', backticks);
 }
 
 /* Appends the author's code span that starts at `at` and returns its end, or returns NULL. */
-static const char *authored_code_append(const struct escaper *escaper, const char *at)
+static const char *append_authored_code_span(const struct escaper *escaper, const char *at)
 {
     bool is_in_cell = escaper->context == MARKDOWN_CELL;
     if (escaper->has_marks && *at == CODE_OPEN) {
         const char *end = at + strcspn(at, "\x04");
-        code_span_append(escaper->to, at + 1, end, is_in_cell);
+        append_escaped_code_span(escaper->to, at + 1, end, is_in_cell);
         /* The backticks of two adjacent spans would join. */
         text_add(escaper->to, *end && end[1] == CODE_OPEN ? " " : "");
         return end + (*end != 0);
@@ -243,18 +246,18 @@ static const char *authored_code_append(const struct escaper *escaper, const cha
     for (const char *end = code; (end = strchr(end, '`')) != NULL; end += strspn(end, "`")) {
         if (strspn(end, "`") != backticks)
             continue;
-        bool is_padded = loses_end_spaces(code, end);
-        code_span_append(escaper->to, code + is_padded, end - is_padded, is_in_cell);
+        bool is_padded = code_span_loses_end_spaces(code, end);
+        append_escaped_code_span(escaper->to, code + is_padded, end - is_padded, is_in_cell);
         return end + backticks;
     }
     return NULL;
 }
 
-static void percent_encode(struct text *to, const char *string, const char *kept)
+static void append_percent_encoded(struct text *to, const char *string, const char *kept)
 {
     for (const char *at = string; *at;) {
         if (is_one_of(*at, kept) || ((*at & 0x80) && is_word_character(at)))
-            at += printable_append(to, at);
+            at += append_printable_character(to, at);
         else
             text_printf(to, "%%%02X", (unsigned char)*at++);
     }
@@ -268,7 +271,7 @@ static bool is_url(const char *string)
 
 /* --- Text ------------------------------------------------------------------------------------- */
 
-static void inline_text_append(struct escaper *escaper)
+static void append_escaped_text(struct escaper *escaper)
 {
     struct text *to = escaper->to;
     for (size_t i = 0; DELIMITERS[i]; i++)
@@ -276,9 +279,9 @@ static void inline_text_append(struct escaper *escaper)
     for (const char *at = escaper->start, *end; *at;) {
         if (escaper->context == MARKDOWN_BLOCK &&
             (at == escaper->start || is_soft_break(escaper, at - 1)))
-            escaper->block_marker = block_marker_find(at);
-        ucs4_t whitespace = whitespace_to_encode(escaper, at);
-        if ((end = authored_code_append(escaper, at)) != NULL) {
+            escaper->block_marker = find_block_marker(at);
+        ucs4_t whitespace = find_whitespace_to_encode(escaper, at);
+        if ((end = append_authored_code_span(escaper, at)) != NULL) {
             at = end;
         } else if (escaper->has_marks && *at >= BOLD_OPEN && *at <= CODE_CLOSE) {
             text_add(to, *at++ == CODE_CLOSE ? "" : "**");
@@ -286,9 +289,9 @@ static void inline_text_append(struct escaper *escaper)
             text_printf(to, "&#%u;", (unsigned)whitespace);
             at += whitespace < 0x80 ? 1 : printable_bytes(at);
         } else {
-            if (needs_backslash(escaper, at) || starts_damaged_autolink(escaper, at))
+            if (needs_backslash(escaper, at) || is_start_of_unsafe_autolink(escaper, at))
                 text_add_char(to, '\\');
-            at += printable_append(to, at);
+            at += append_printable_character(to, at);
         }
     }
 }
@@ -303,15 +306,15 @@ void markdown_escape(struct text *to, const char *string, unsigned context)
     assert(escaper.context <= MARKDOWN_INLINE || context == escaper.context);
     text_add(to, "");
     if (context == MARKDOWN_FILE_NAME) {
-        percent_encode(to, string, ALPHANUMERIC "-_.");
+        append_percent_encoded(to, string, ALPHANUMERIC "-_.");
     } else if (context == MARKDOWN_URL && is_url(string)) {
         text_add_char(to, '<');
-        percent_encode(to, string, ALPHANUMERIC "-_.~:/?#[]@!$&'()*+,=%");
+        append_percent_encoded(to, string, ALPHANUMERIC "-_.~:/?#[]@!$&'()*+,=%");
         text_add_char(to, '>');
     } else if (context == MARKDOWN_URL || context == MARKDOWN_CODE_SPAN) {
-        code_span_append(to, string, string + strlen(string), false);
+        append_escaped_code_span(to, string, string + strlen(string), false);
     } else {
-        inline_text_append(&escaper);
+        append_escaped_text(&escaper);
     }
 }
 
@@ -327,7 +330,7 @@ void markdown_write(FILE *file, const char *string, unsigned context)
     free(escaped.at);
 }
 
-static void backticks_write(FILE *file, size_t count)
+static void write_backticks(FILE *file, size_t count)
 {
     for (size_t i = 0; i < count; i++)
         putc('`', file);
@@ -335,16 +338,16 @@ static void backticks_write(FILE *file, size_t count)
 
 void markdown_write_fence(FILE *file, const char *language, const char *code)
 {
-    size_t bytes = strlen(code), longest = backticks_longest_run(code, code + bytes);
+    size_t bytes = strlen(code), longest = measure_longest_backtick_run(code, code + bytes);
     size_t backticks = longest < 3 ? 3 : longest + 1;
-    backticks_write(file, backticks);
+    write_backticks(file, backticks);
     fprintf(file, "%s\n", language[strspn(language, ALPHANUMERIC "+#._-")] ? "" : language);
     for (const char *at = code; *at;) {
         char character[8];
-        at += printable_append(&TEXT(character), at);
+        at += append_printable_character(&TEXT(character), at);
         fputs(character, file);
     }
     fputs(bytes > 0 && code[bytes - 1] == '\n' ? "" : "\n", file);
-    backticks_write(file, backticks);
+    write_backticks(file, backticks);
     putc('\n', file);
 }

@@ -20,7 +20,8 @@ struct gitignore_rule {
     bool is_anchored; /* It matches the path from that folder, and not a name at any depth. */
 };
 
-static void rule_add(struct gitignore *ignore, size_t folder_bytes, const char *line, size_t bytes)
+static void gitignore_parse_rule(struct gitignore *ignore, size_t folder_bytes, const char *line,
+                                 size_t bytes)
 {
     struct gitignore_rule rule = {.folder_bytes = folder_bytes, .is_negated = line[0] == '!'};
     while (bytes > 0 && line[bytes - 1] == ' ' && (bytes == 1 || line[bytes - 2] != '\\'))
@@ -32,6 +33,7 @@ static void rule_add(struct gitignore *ignore, size_t folder_bytes, const char *
     end -= rule.is_for_folders;
     rule.is_anchored = memchr(start, '/', (size_t)(end - start)) != NULL;
     start += start < end && *start == '/';
+    assert(start <= end);
     if (start == end)
         return;
     rule.pattern = xstrndup(start, (size_t)(end - start));
@@ -52,7 +54,7 @@ void gitignore_push(struct gitignore *ignore, const char *folder)
     size_t bytes;
     while (text && (line = import_line(&rest, &bytes)) != NULL) {
         ignore->work += 1 + bytes / 64;
-        rule_add(ignore, strlen(folder), line, bytes);
+        gitignore_parse_rule(ignore, strlen(folder), line, bytes);
     }
     free(text);
     free(path);
@@ -74,14 +76,14 @@ bool gitignore_is_exhausted(const struct gitignore *ignore)
     return ignore->work > WORK_MAX;
 }
 
-static const char *segment_next(const char *path)
+static const char *skip_path_segment(const char *path)
 {
     path += strcspn(path, "/");
     return path + (*path == '/');
 }
 
 /* Compares the first segments of a pattern and a path. */
-static bool segment_matches(struct gitignore *ignore, const char *pattern, const char *path)
+static bool segment_matches_glob(struct gitignore *ignore, const char *pattern, const char *path)
 {
     char glob[SEGMENT_BYTES], name[SEGMENT_BYTES];
     const size_t glob_bytes = strcspn(pattern, "/"), name_bytes = strcspn(path, "/");
@@ -96,7 +98,7 @@ static bool segment_matches(struct gitignore *ignore, const char *pattern, const
 
 /* `**` stands for any number of segments, but for at least one at the pattern's end.  A mismatch
  * returns only to the last `**`, so the time is never exponential. */
-static bool path_matches(struct gitignore *ignore, const char *pattern, const char *path)
+static bool path_matches_pattern(struct gitignore *ignore, const char *pattern, const char *path)
 {
     const char *retry_pattern = NULL, *retry_path = NULL;
     while (*path && !gitignore_is_exhausted(ignore)) {
@@ -106,12 +108,12 @@ static bool path_matches(struct gitignore *ignore, const char *pattern, const ch
         if (strncmp(pattern, "**/", 3) == 0) {
             retry_pattern = pattern += 3;
             retry_path = path;
-        } else if (*pattern && segment_matches(ignore, pattern, path)) {
-            pattern = segment_next(pattern);
-            path = segment_next(path);
+        } else if (*pattern && segment_matches_glob(ignore, pattern, path)) {
+            pattern = skip_path_segment(pattern);
+            path = skip_path_segment(path);
         } else if (retry_pattern) {
             pattern = retry_pattern;
-            path = retry_path = segment_next(retry_path);
+            path = retry_path = skip_path_segment(retry_path);
         } else {
             return false;
         }
@@ -127,8 +129,8 @@ bool gitignore_matches(struct gitignore *ignore, const char *path, bool is_folde
         assert(path + rule->folder_bytes <= name);
         ignore->work++;
         if ((is_folder || !rule->is_for_folders) &&
-            path_matches(ignore, rule->pattern,
-                         rule->is_anchored ? path + rule->folder_bytes : name))
+            path_matches_pattern(ignore, rule->pattern,
+                                 rule->is_anchored ? path + rule->folder_bytes : name))
             return !rule->is_negated;
     }
     return false;

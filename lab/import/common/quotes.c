@@ -14,7 +14,7 @@ static bool is_typographic_quote(const char *at)
 }
 
 /* An editor may have replaced only the opening quote, so the closing one can be straight. */
-static bool value_unquote(char *value)
+static bool value_strip_typographic_quotes(char *value)
 {
     size_t end = strlen(value);
     while (end > 0 && strchr(" \t\r", value[end - 1]))
@@ -35,7 +35,8 @@ static bool value_unquote(char *value)
 bool typographic_quotes_strip(char *text)
 {
     char *sign = text + strcspn(text, "= ");
-    return value_unquote(text) || (*sign == '=' && value_unquote(sign + 1));
+    return value_strip_typographic_quotes(text) ||
+           (*sign == '=' && value_strip_typographic_quotes(sign + 1));
 }
 
 void typographic_quotes_strip_lines(struct import *import, struct source_line start, char *text)
@@ -47,7 +48,7 @@ void typographic_quotes_strip_lines(struct import *import, struct source_line st
         const bool has_newline = from[bytes] != 0;
         char *line = xstrndup(from, bytes), *value = line + strcspn(line, "=:#!");
         if ((*value == '=' || *value == ':') &&
-            value_unquote(value + 1 + strspn(value + 1, " \t")) && !has_note) {
+            value_strip_typographic_quotes(value + 1 + strspn(value + 1, " \t")) && !has_note) {
             typographic_quotes_note(import, start);
             has_note = true;
         }

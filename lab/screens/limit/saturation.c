@@ -1,10 +1,12 @@
 /* See saturation.h. */
 #include "lab/screens/limit/saturation.h"
 
+#include <assert.h>
+
 #define NEARLY_FULL_PERCENT 80
 
 /* No request queues for these resources, so the latency gives no warning before they run out. */
-static bool is_exhaustible(enum resource_type type)
+static bool is_exhaustible_resource(enum resource_type type)
 {
     return type == RESOURCE_CONNECTIONS || type == RESOURCE_FILES || type == RESOURCE_PORTS ||
            type == RESOURCE_HEAP || type == RESOURCE_MEMORY || type == RESOURCE_DISK_SPACE;
@@ -32,7 +34,7 @@ bool saturation_find_resource(const struct walk *walk, enum resource_type *type)
     }
     if (!max)
         return false;
-    if (is_exhaustible(*type))
+    if (is_exhaustible_resource(*type))
         return true;
 
     /* Latency usually rises only in the last runs, so it counts as flat only after the search. */
@@ -52,6 +54,7 @@ int saturation_list_usages(const struct walk *walk, const struct limit_tried *ru
     }
     if (!is_missing)
         return count;
+    assert(type < RESOURCE_TYPES);
     int at = count;
     for (; at > 0 && usages[at - 1].percent < run->max_percent[type]; at--)
         usages[at] = usages[at - 1];

@@ -10,7 +10,7 @@
 #define METER_WORDY_COLUMNS 36
 
 /* Every text has a short form, because a load of six digits leaves little room at 80 columns. */
-static const char *describe_bounds(struct stage *stage, const struct walk *walk, int columns)
+static const char *describe_limit_bounds(struct stage *stage, const struct walk *walk, int columns)
 {
     enum { NONE, BEFORE_FIX, AT_LEAST, BELOW, BETWEEN };
     static const char *const formats[][2][LANGUAGES] = {
@@ -41,7 +41,7 @@ static const char *describe_bounds(struct stage *stage, const struct walk *walk,
     return UI_FIT(columns, texts[0], texts[1]);
 }
 
-static const char *describe_run(struct stage *stage, const struct walk *walk, int columns)
+static const char *describe_current_run(struct stage *stage, const struct walk *walk, int columns)
 {
     static const char *const activities[][LANGUAGES] = {
         [LIMIT_STARTING] = {"starting", "시작하는 중"},
@@ -88,9 +88,9 @@ void search_status_draw(struct stage *stage, struct canvas *canvas, struct rect 
                 ? UI_FIT(area.columns,
                          tr(language, "Identifying the bottleneck...", "병목을 찾는 중입니다..."),
                          tr(language, "Finding bottleneck...", "병목 찾는 중..."))
-                : describe_bounds(stage, walk, area.columns));
+                : describe_limit_bounds(stage, walk, area.columns));
     ui_text(canvas, area.row + 1, area.column, 0, STYLE_TEXT,
-            describe_run(stage, walk, area.columns));
+            describe_current_run(stage, walk, area.columns));
     area.row += 2;
     /* If the search is ahead of the screen, its progress belongs to a later run. */
     if (!walk_has_unseen_run(walk) && progress->planned_ns)

@@ -15,7 +15,7 @@
 static struct plan suggested_plan; /* It is too large for the stack. */
 
 /* Replaces one name in the caller's lists of targets, and keeps the other targets. */
-static void plan_redirect(struct plan *plan, const struct suggestion *suggestion)
+static void plan_target_replacement(struct plan *plan, const struct suggestion *suggestion)
 {
     static const char *const keys[] = {"to", "calls", "calls_optional", "cache", "sessions"};
     uint32_t caller = component_find(plan->world, suggestion->component);
@@ -38,7 +38,7 @@ static void plan_redirect(struct plan *plan, const struct suggestion *suggestion
 
 /* Fills `suggested_plan` and returns the button's label, which lasts until the next call.  Returns
  * NULL if there is nothing to run. */
-static const char *plan_suggestion(const struct model *model)
+static const char *build_suggested_plan(const struct model *model)
 {
     static struct stage stage; /* It is too large for the stack. */
     if (!model_world(model))
@@ -55,7 +55,7 @@ static const char *plan_suggestion(const struct model *model)
     if (suggestion.action == SUGGEST_COMMAND)
         plan_line(&suggested_plan, "%s", suggestion.command);
     else if (suggestion.action == SUGGEST_REDIRECT)
-        plan_redirect(&suggested_plan, &suggestion);
+        plan_target_replacement(&suggested_plan, &suggestion);
     else
         plan_add(&suggested_plan, model_world(model), ADD_PUBSUB, suggestion.component);
     return suggested_plan.used && !suggested_plan.refusal ? suggestion.label : NULL;
@@ -63,12 +63,12 @@ static const char *plan_suggestion(const struct model *model)
 
 bool suggestion_is_offered(const struct model *model)
 {
-    return plan_suggestion(model) != NULL;
+    return build_suggested_plan(model) != NULL;
 }
 
 void suggestion_draw(const struct model *model, struct canvas *canvas, struct rect *body)
 {
-    const char *label = plan_suggestion(model);
+    const char *label = build_suggested_plan(model);
     if (!label || body->row < 1 || body->rows < 1)
         return;
     if (canvas->cells[(body->row - 1) * canvas->columns + body->column].bytes[0] != ' ')
@@ -79,7 +79,7 @@ void suggestion_draw(const struct model *model, struct canvas *canvas, struct re
 
 static void run_suggestion(struct model *model)
 {
-    if (plan_suggestion(model))
+    if (build_suggested_plan(model))
         building_do(model, &suggested_plan);
 }
 

@@ -7,6 +7,8 @@
  */
 #include "lab/search/limit/gap.h"
 
+#include <assert.h>
+
 #define AIMED_RUNS 3 /* Two confirm an exact estimate, and the third allows for a near miss. */
 
 static uint64_t bisect_loads(uint64_t low, uint64_t high)
@@ -14,7 +16,7 @@ static uint64_t bisect_loads(uint64_t low, uint64_t high)
     if (high - low <= 1 || high * 100 <= low * (100 + GAP_PERCENT))
         return 0;
     uint64_t sum = low + high;
-    return sum / 2 + (sum % 4 == 3); /* a half goes to the even number */
+    return sum / 2 + (sum % 4 == 3); /* A half is rounded to the even number. */
 }
 
 uint64_t gap_choose_load(const struct gap *gap, uint64_t start, uint64_t max)
@@ -38,6 +40,7 @@ uint64_t gap_choose_load(const struct gap *gap, uint64_t start, uint64_t max)
 
 void gap_record(struct gap *gap, uint64_t load, const struct limit_verdict *verdict)
 {
+    assert(load != 0); /* A bound of 0 means that it is not known yet. */
     bool held = !verdict || verdict->held;
     *(held ? &gap->low : &gap->high) = load;
     *(held ? &gap->held : &gap->broke) = verdict;

@@ -10,7 +10,7 @@ struct gap {
     uint64_t low, high; /* Either is 0 until a run has passed or failed. */
     const struct limit_verdict *held, *broke;
     uint64_t first_low, first_high; /* The bounds at which the bisection began. */
-    uint64_t estimate;              /* of the limit, from a run that failed; or 0 */
+    uint64_t estimate;              /* The limit that a failed run suggests, or 0. */
     unsigned aimed_runs;            /* So many more runs follow the estimate. */
 };
 

@@ -18,7 +18,7 @@ static bool is_hangul_syllable(ucs4_t code)
 }
 
 /* Joiners and variation selectors are part of the emoji that they follow. */
-static bool is_invisible(ucs4_t code, ucs4_t previous)
+static bool is_invisible_character(ucs4_t code, ucs4_t previous)
 {
     if (code < 0xA0)
         return (code < ' ' && code != '\t' && code != '\r') || code >= 0x7F;
@@ -30,18 +30,19 @@ static bool is_invisible(ucs4_t code, ucs4_t previous)
 }
 
 /* Returns the error that the character at `at` would cause, or ERROR_NONE. */
-static const struct error_code *character_diagnose(const char *at, ucs4_t code, ucs4_t previous)
+static const struct error_code *diagnose_pasted_character(const char *at, ucs4_t code,
+                                                          ucs4_t previous)
 {
     if (strncmp(at, "\033[", 2) == 0 || strncmp(at, "^[[", 3) == 0)
         return ERROR_PASTED_COLOR;
     if (is_unicode_space(code))
         return ERROR_PASTED_SPACE;
-    return is_invisible(code, previous) ? ERROR_PASTED_INVISIBLE : ERROR_NONE;
+    return is_invisible_character(code, previous) ? ERROR_PASTED_INVISIBLE : ERROR_NONE;
 }
 
 /* The word and byte stay, because they select the line of a route. */
-static bool error_replace(struct error *error, const struct error_code *id, ucs4_t code,
-                          uint32_t column)
+static bool replace_with_paste_error(struct error *error, const struct error_code *id, ucs4_t code,
+                                     uint32_t column)
 {
     error->id = id;
     error->column = column;
@@ -51,8 +52,8 @@ static bool error_replace(struct error *error, const struct error_code *id, ucs4
 }
 
 /* A quoted sentence may contain anything, so quoted text counts only in the word that failed. */
-static bool line_diagnose(struct error *error, const char *line, uint32_t failed_column,
-                          enum pasted_syntax syntax)
+static bool diagnose_pasted_line(struct error *error, const char *line, uint32_t failed_column,
+                                 enum pasted_syntax syntax)
 {
     bool is_quoted = false, is_escaped = false, is_commands = syntax != PASTED_MARKDOWN;
     uint32_t column = 1, word_column = 1;
@@ -73,12 +74,12 @@ static bool line_diagnose(struct error *error, const char *line, uint32_t failed
         if (is_commands && !is_escaped && (code == '"' || code == 0x201C || code == 0x201D))
             is_quoted = !is_quoted;
         is_escaped = is_quoted && !is_escaped && code == '\\';
-        const struct error_code *id = character_diagnose(line, code, previous);
+        const struct error_code *id = diagnose_pasted_character(line, code, previous);
         if (id && !is_quoted)
-            return error_replace(error, id, code, column);
+            return replace_with_paste_error(error, id, code, column);
         if (id && !in_quotes.id && failed_column >= word_column) {
             in_quotes = *error;
-            error_replace(&in_quotes, id, code, column);
+            replace_with_paste_error(&in_quotes, id, code, column);
         }
     }
     if (in_quotes.id)
@@ -102,15 +103,15 @@ bool pasted_explain_line(struct error *error, const struct command *command, con
     bool is_fence =
         strncmp(source + indent, "```", 3) == 0 || strncmp(source + indent, "~~~", 3) == 0;
     if (is_fence && (syntax == PASTED_WORLD || number == 1))
-        return error_replace(error, ERROR_PASTED_FENCE, 0, (uint32_t)indent + 1);
-    return line_diagnose(error, source, language_column(command, error), syntax);
+        return replace_with_paste_error(error, ERROR_PASTED_FENCE, 0, (uint32_t)indent + 1);
+    return diagnose_pasted_line(error, source, language_column(command, error), syntax);
 }
 
 bool pasted_explain_arguments(struct error *error)
 {
     for (size_t i = 0; i < sizeof error->arguments / sizeof *error->arguments; i++) {
         struct error found = *error;
-        if (line_diagnose(&found, error->arguments[i], 0, PASTED_COMMANDS)) {
+        if (diagnose_pasted_line(&found, error->arguments[i], 0, PASTED_COMMANDS)) {
             found.column = error->column;
             *error = found;
             return true;

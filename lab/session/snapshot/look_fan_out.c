@@ -14,7 +14,7 @@ static const struct route_definition *fan_out_get_route(const struct world *worl
     return route_definition_at(world, route_of(world, route)->definition);
 }
 
-static bool fan_out_route_writes(const struct route_definition *route)
+static bool fan_out_route_has_write(const struct route_definition *route)
 {
     for (uint32_t i = 0; i < route->line_count; i++)
         if (step_has_trait(route->lines[i].step.type, TRAIT_WRITES))
@@ -37,8 +37,8 @@ static int64_t fan_out_count_commands(const struct route_definition *route, enum
 }
 
 /* Adds the writes of the first consumer of the queue that the route publishes to. */
-static void fan_out_add_consumer(struct fan_out_traffic *posts, const struct world *world,
-                                 const struct route_definition *route)
+static void fan_out_add_consumer_writes(struct fan_out_traffic *posts, const struct world *world,
+                                        const struct route_definition *route)
 {
     for (uint32_t i = 0; i < route->line_count; i++) {
         const struct route_step *step = &route->lines[i].step;
@@ -63,7 +63,7 @@ void look_fan_out_take(struct look_fan_out *fan_out, const struct world *world)
         if (mix.count != 1) /* The rate of a mix is not the rate of any one route. */
             continue;
         const struct route_definition *route = fan_out_get_route(world, mix.routes[0]);
-        bool writes = fan_out_route_writes(route);
+        bool writes = fan_out_route_has_write(route);
         struct fan_out_traffic *traffic = writes ? &fan_out->posts : &fan_out->reads;
         uint64_t runs = route->line_count ? route->lines[0].stats.passes : 0;
         if (traffic->client && runs <= max_runs[writes])
@@ -72,6 +72,6 @@ void look_fan_out_take(struct look_fan_out *fan_out, const struct world *world)
         *traffic = (struct fan_out_traffic){
             .client = id,
             .commands = fan_out_count_commands(route, writes ? TRAIT_WRITES : TRAIT_READS)};
-        fan_out_add_consumer(traffic, world, route);
+        fan_out_add_consumer_writes(traffic, world, route);
     }
 }

@@ -32,7 +32,7 @@ struct diverted_segment {
 };
 static_assert(sizeof(struct diverted_segment) == sizeof(struct payload), "rides in its event");
 
-static struct vector *virtual_ip_rows(const struct world *world)
+static struct vector *virtual_ip_get_rows(const struct world *world)
 {
     return &((struct network_state *)component_state(world, world->network))->virtual_ip_rows;
 }
@@ -40,9 +40,9 @@ static struct vector *virtual_ip_rows(const struct world *world)
 /* Returns NULL unless a standby has held the connection's address during its life. */
 static struct virtual_ip_row *virtual_ip_find_row(const struct world *world, uint32_t index)
 {
-    if (index >= virtual_ip_rows(world)->count)
+    if (index >= virtual_ip_get_rows(world)->count)
         return NULL;
-    struct virtual_ip_row *row = vector_at(&world->region, virtual_ip_rows(world), index);
+    struct virtual_ip_row *row = vector_at(&world->region, virtual_ip_get_rows(world), index);
     return row->connection == slab_handle(&world->region, SLAB_CONNECTION, index) ? row : NULL;
 }
 
@@ -77,10 +77,11 @@ static uint32_t virtual_ip_find_new_holder(const struct world *world, uint32_t i
 
 void virtual_ip_track(struct world *world, uint32_t index, uint32_t address)
 {
-    if (!vector_reach(&world->region, virtual_ip_rows(world), index, sizeof(struct virtual_ip_row)))
+    if (!vector_reach(&world->region, virtual_ip_get_rows(world), index,
+                      sizeof(struct virtual_ip_row)))
         return;
     struct tcp_end *client = &tcp_at(world, index)->ends[0];
-    *(struct virtual_ip_row *)vector_at(&world->region, virtual_ip_rows(world), index) =
+    *(struct virtual_ip_row *)vector_at(&world->region, virtual_ip_get_rows(world), index) =
         (struct virtual_ip_row){.connection = slab_handle(&world->region, SLAB_CONNECTION, index),
                                 .address = address,
                                 .address_order = component_at(world, address)->order,
@@ -188,8 +189,8 @@ enum segment_route virtual_ip_route_segment(struct world *world, const struct se
 }
 
 /* The kernel of the new holder has no socket for the segment. */
-static void diverted_segment_reset(struct world *world, const struct segment *segment,
-                                   uint32_t client_machine, uint32_t holder_machine)
+static void diverted_segment_reply_with_reset(struct world *world, const struct segment *segment,
+                                              uint32_t client_machine, uint32_t holder_machine)
 {
     const struct component *machine = component_at(world, holder_machine);
     if (machine->kind != KIND_MACHINE || !machine->up)
@@ -223,7 +224,7 @@ void virtual_ip_receive_segment(struct world *world, const struct event *event)
     connection->in_flight++;
     if (fate == WIRE_ARRIVED && segment.to == 1) {
         const struct way *way = way_at(world, diverted.way);
-        diverted_segment_reset(world, &segment, way->from, way->to);
+        diverted_segment_reply_with_reset(world, &segment, way->from, way->to);
     } else if (fate == WIRE_ARRIVED) {
         /* The reset is no sign of life from the machine that accepted the connection. */
         uint64_t heard_ns = way_at(world, connection->ways[1])->came_ns;

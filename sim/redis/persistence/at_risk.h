@@ -4,7 +4,7 @@
 
 #include "sim/redis/journal/journal.h"
 
-/* As many intervals as are looked at when the files do not go on into what the process holds. */
+/* Only this many intervals are compared when the files hold another history than the process. */
 #define PIECES_MAX 64
 
 struct pieces {

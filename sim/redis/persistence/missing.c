@@ -4,6 +4,8 @@
  * A damaged file still holds its writes here, because Redis refuses to load it, and only the repair
  * decides which of them come back.
  */
+#include <assert.h>
+
 #include "sim/engine/minmax.h"
 #include "sim/ledger/survey.h"
 #include "sim/net/tcp/tcp.h"
@@ -25,13 +27,14 @@ struct missing_search {
     struct pieces cached[CACHED_NODES]; /* What the stopped nodes would load, in ring order. */
 };
 
-static bool store_has_memory(const struct world *world, uint32_t id)
+static bool store_has_data_in_memory(const struct world *world, uint32_t id)
 {
     return store_is_up(world, id) && store_at(world, id)->loading == LOADING_NO;
 }
 
 /* Returns the last position that a start would load.  A host with power keeps its page cache. */
-static uint64_t read_files(const struct world *world, uint32_t id, struct pieces *pieces)
+static uint64_t find_restorable_intervals(const struct world *world, uint32_t id,
+                                          struct pieces *pieces)
 {
     const struct store *store = store_at(world, id);
     const bool has_power = component_at(world, component_at(world, id)->machine)->up;
@@ -51,7 +54,7 @@ static uint64_t read_files(const struct world *world, uint32_t id, struct pieces
 
 /* Returns the last position in the socket or the input buffer of a replica, or 0.  A replica that
  * is paused or busy applies these commands later, even if its master is gone by then. */
-static uint64_t find_last_received(const struct world *world, uint32_t id)
+static uint64_t find_last_received_position(const struct world *world, uint32_t id)
 {
     const struct store *store = store_at(world, id);
     const struct message *unread =
@@ -64,9 +67,10 @@ static uint64_t find_last_received(const struct world *world, uint32_t id)
     return unread == NULL ? 0 : unread->stream.last;
 }
 
-static bool pieces_hold_position(const struct world *world, const struct pieces *pieces,
-                                 uint32_t position)
+static bool intervals_contain_position(const struct world *world, const struct pieces *pieces,
+                                       uint32_t position)
 {
+    assert(pieces->count <= PIECES_MAX);
     uint32_t writer = journal_taker(world, position);
     for (uint32_t i = 0; i < pieces->count; i++)
         if (pieces->rows[i].writer == writer && position >= pieces->rows[i].from &&
@@ -88,7 +92,7 @@ static bool other_node_holds_write(const struct missing_search *search, uint32_t
         if (id == 0)
             continue;
         unsigned state = journal_fate(world, member, write).state;
-        if (store_has_memory(world, id)) {
+        if (store_has_data_in_memory(world, id)) {
             if (state == WRITE_THERE)
                 return true;
             continue;
@@ -98,15 +102,15 @@ static bool other_node_holds_write(const struct missing_search *search, uint32_t
         if (stopped < search->cached_count)
             pieces = &search->cached[stopped++];
         else
-            read_files(world, id, &uncached);
-        if (state != WRITE_GONE && pieces_hold_position(world, pieces, position))
+            find_restorable_intervals(world, id, &uncached);
+        if (state != WRITE_GONE && intervals_contain_position(world, pieces, position))
             return true;
     }
     return false;
 }
 
 /* Returns the position up to which the store's files or another node hold its whole history. */
-static uint64_t find_held_prefix(struct missing_search *search, uint64_t own)
+static uint64_t find_surviving_history_prefix(struct missing_search *search, uint64_t own)
 {
     const struct world *world = search->world;
     uint64_t prefix = own, last = 0;
@@ -115,18 +119,18 @@ static uint64_t find_held_prefix(struct missing_search *search, uint64_t own)
         uint32_t id = journal_store(world, member);
         if (id == 0)
             continue;
-        if (store_has_memory(world, id)) {
+        if (store_has_data_in_memory(world, id)) {
             prefix = max_u64(prefix, journal_common(world, search->id, id));
             last = max_u64(last, journal_end_position(world, id));
-            uint64_t received = find_last_received(world, id);
+            uint64_t received = find_last_received_position(world, id);
             if (journal_holds(world, search->id, received))
                 search->received = max_u64(search->received, received);
             continue;
         }
         struct pieces uncached;
         bool fits = search->cached_count < CACHED_NODES;
-        uint64_t end =
-            read_files(world, id, fits ? &search->cached[search->cached_count++] : &uncached);
+        uint64_t end = find_restorable_intervals(
+            world, id, fits ? &search->cached[search->cached_count++] : &uncached);
         if (journal_holds(world, id, end))
             prefix = max_u64(prefix, min_u64(end, journal_common(world, search->id, id)));
         last = max_u64(last, end);
@@ -136,7 +140,8 @@ static uint64_t find_held_prefix(struct missing_search *search, uint64_t own)
     return prefix;
 }
 
-static const struct store_loss *fault_at(const struct missing_search *search, uint32_t index)
+static const struct store_loss *get_recorded_fault(const struct missing_search *search,
+                                                   uint32_t index)
 {
     if (search->id == 0)
         return NULL;
@@ -145,7 +150,7 @@ static const struct store_loss *fault_at(const struct missing_search *search, ui
 }
 
 /* As at the restart, the cause is the first fault after which the files lacked the write. */
-static void add_unless_held(void *user, uint32_t write, uint32_t position)
+static void count_write_if_missing(void *user, uint32_t write, uint32_t position)
 {
     const struct missing_search *search = user;
     if (!survey_covers_write(search->survey, write) ||
@@ -153,18 +158,18 @@ static void add_unless_held(void *user, uint32_t write, uint32_t position)
         return;
     const struct store_loss *fault;
     uint32_t index = 0;
-    while ((fault = fault_at(search, index)) != NULL && fault->from >= position)
+    while ((fault = get_recorded_fault(search, index)) != NULL && fault->from >= position)
         index++;
     survey_add_count(search->survey, 1,
                      fault != NULL ? (enum ledger_cause)fault->cause : search->file_cause);
 }
 
 /* The files hold another history than the process did, so each key decides about its writes. */
-static void find_missing_by_key(struct missing_search *search, const struct pieces *files)
+static void find_missing_writes_by_key(struct missing_search *search, const struct pieces *files)
 {
     const struct world *world = search->world;
     const struct keyspace *keys = &store_at(world, search->id)->keys;
-    const struct journal_visitor visitor = {add_unless_held, search};
+    const struct journal_visitor visitor = {count_write_if_missing, search};
     const struct key_row *row;
     search->others_hold_more = true;
     for (uint32_t key = UINT32_MAX; (row = key_next(world, keys, &key)) != NULL;)
@@ -178,14 +183,14 @@ void store_find_missing(const struct world *world, uint32_t member, struct ledge
     struct missing_search search = {
         .world = world, .survey = survey, .member = member, .id = id, .file_cause = LOST_DISK};
     struct pieces files = {.count = 0};
-    const uint64_t own = id == 0 ? 0 : read_files(world, id, &files);
-    const uint64_t prefix = find_held_prefix(&search, own);
+    const uint64_t own = id == 0 ? 0 : find_restorable_intervals(world, id, &files);
+    const uint64_t prefix = find_surviving_history_prefix(&search, own);
     if (id != 0) /* A store that is loading without having been down is in a full resync. */
         search.file_cause =
             store_at(world, id)->down != 0 ? life_file_loss_cause(world, id) : LOST_RESYNC;
     if ((own != 0 && !journal_holds(world, id, own)) ||
         (prefix != 0 && journal_made_up(world, id, prefix))) {
-        find_missing_by_key(&search, &files);
+        find_missing_writes_by_key(&search, &files);
         return;
     }
     /* Screens ask several times a second, so the common cases need no pass over the writes. */
@@ -197,5 +202,6 @@ void store_find_missing(const struct world *world, uint32_t member, struct ledge
             return;
         }
     }
-    journal_visit_above(world, member, prefix, &(struct journal_visitor){add_unless_held, &search});
+    journal_visit_above(world, member, prefix,
+                        &(struct journal_visitor){count_write_if_missing, &search});
 }

@@ -1,41 +1,59 @@
-/* What a container runs: the words of its entrypoint and its command. */
+/* Reads what a container runs, which is its entrypoint followed by its command. */
 #include <stdlib.h>
 #include <string.h>
 
 #include "lab/base/files/alloc.h"
 #include "lab/import/project/compose/file.h"
 
-static void flag_add(struct flag **flags, uint32_t *count, char *words, uint32_t line,
-                     uint32_t column)
+static void append_command_word(struct flag **flags, uint32_t *count, char *words, uint32_t line,
+                                uint32_t column)
 {
     *flags = plan_more(*flags, *count, sizeof **flags);
     (*flags)[(*count)++] = (struct flag){words, line, column};
 }
 
-/* A text is split as by a shell, a list has its words. */
-static void words_add(const struct compose *compose, yaml_value value, struct flag **flags,
-                      uint32_t *count)
+static void replace_newlines_with_spaces(char *text)
+{
+    for (char *c = text; *c; c++)
+        if (*c == '\n')
+            *c = ' ';
+}
+
+/* A string is split as a shell would split it, whereas each item of a list is one word. */
+static void append_yaml_command_words(const struct compose *compose, yaml_value value,
+                                      struct flag **flags, uint32_t *count)
 {
     const struct yaml *yaml = compose->yaml;
     const char *text = yaml_text(yaml, value);
     uint32_t line = yaml_line(yaml, value), column = yaml_column(yaml, value), more = 0;
     for (yaml_value i = text ? 0 : yaml_first(yaml, value); i; i = yaml_next(yaml, i))
         if (yaml_text(yaml, i))
-            flag_add(flags, count, xstrdup(yaml_text(yaml, i)), yaml_line(yaml, i),
-                     yaml_column(yaml, i));
-    char *one_line = text ? xstrdup(text) : NULL;
-    for (char *c = one_line; c && *c; c++)
-        if (*c == '\n')
-            *c = ' ';
-    struct flag *split = text ? flags_split(one_line, line, column, &more) : NULL;
+            append_command_word(flags, count, xstrdup(yaml_text(yaml, i)), yaml_line(yaml, i),
+                                yaml_column(yaml, i));
+    if (!text)
+        return;
+    char *one_line = xstrdup(text);
+    replace_newlines_with_spaces(one_line);
+    struct flag *split = flags_split(one_line, line, column, &more);
     for (uint32_t i = 0; i < more; i++)
-        flag_add(flags, count, split[i].words, line, column);
+        append_command_word(flags, count, split[i].words, line, column);
     free(split);
     free(one_line);
 }
 
-/* sh -c "redis-server --appendonly yes": what the shell gets. */
-static bool is_shell(const struct flag *flags, uint32_t count)
+static struct flag *read_entrypoint_and_command(const struct compose *compose,
+                                                const struct compose_service *service,
+                                                uint32_t *count)
+{
+    struct flag *flags = NULL;
+    *count = 0;
+    append_yaml_command_words(compose, compose_at(compose, service, "entrypoint"), &flags, count);
+    append_yaml_command_words(compose, compose_at(compose, service, "command"), &flags, count);
+    return flags;
+}
+
+/* Tests for a command such as `sh -c "redis-server --appendonly yes"`. */
+static bool is_shell_invocation(const struct flag *flags, uint32_t count)
 {
     const char *slash = count > 2 ? strrchr(flags[0].words, '/') : NULL;
     const char *name = count > 2 ? (slash ? slash + 1 : flags[0].words) : "";
@@ -46,13 +64,10 @@ static bool is_shell(const struct flag *flags, uint32_t count)
 struct flag *compose_command(const struct compose *compose, const struct compose_service *service,
                              uint32_t *count)
 {
-    struct flag *flags = NULL;
-    *count = 0;
-    words_add(compose, compose_at(compose, service, "entrypoint"), &flags, count);
-    words_add(compose, compose_at(compose, service, "command"), &flags, count);
+    struct flag *flags = read_entrypoint_and_command(compose, service, count);
     if (service->pod)
         flags = flags_split(service->command, service->line, 1, count);
-    if (!is_shell(flags, *count))
+    if (!is_shell_invocation(flags, *count))
         return flags;
     uint32_t inner;
     struct variables container = service->environment;
@@ -62,10 +77,9 @@ struct flag *compose_command(const struct compose *compose, const struct compose
     const char *words = option ? option + strlen(flags[1].words) : flags[2].words;
     char *expanded = variables_expand(&container, words);
     char *script = expanded ? expanded : xstrdup(words);
-    for (char *c = script; *c; c++)
-        if (*c == '\n')
-            *c = ' ';
-    const char *server = strstr(script, "redis-server"); /* behind `echo ... > x.conf &&` */
+    replace_newlines_with_spaces(script);
+    /* The server may follow other commands, such as `echo ... > x.conf &&`. */
+    const char *server = strstr(script, "redis-server");
     struct flag *split =
         flags_split(server ? server : script, flags[2].line, flags[2].column, &inner);
     free(script);
@@ -77,12 +91,10 @@ struct flag *compose_command(const struct compose *compose, const struct compose
 void compose_command_read(const struct compose *compose, struct compose_service *service)
 {
     free(service->command);
-    struct flag *flags = NULL;
-    uint32_t count = 0;
+    uint32_t count;
     size_t bytes;
     FILE *to = or_abort(open_memstream(&service->command, &bytes));
-    words_add(compose, compose_at(compose, service, "entrypoint"), &flags, &count);
-    words_add(compose, compose_at(compose, service, "command"), &flags, &count);
+    struct flag *flags = read_entrypoint_and_command(compose, service, &count);
     for (uint32_t i = 0; i < count; i++)
         fprintf(to, "%s ", flags[i].words);
     flags_free(flags, count);

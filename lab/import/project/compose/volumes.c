@@ -52,7 +52,7 @@ void volume_mount_add(struct compose_service *service, const char *target, enum 
     path_normalize(mount->target, "", target);
 }
 
-static struct source_line value_place(const struct compose *compose, yaml_value value)
+static struct source_line yaml_value_locate(const struct compose *compose, yaml_value value)
 {
     return (struct source_line){document_of(compose, value)->path, yaml_line(compose->yaml, value)};
 }
@@ -89,7 +89,7 @@ static void volume_entry_read(const struct compose *compose, struct compose_serv
                      is_tmpfs     ? VOLUME_TMPFS
                      : has_source ? VOLUME_PERSISTENT
                                   : VOLUME_ANONYMOUS,
-                     value_place(compose, entry));
+                     yaml_value_locate(compose, entry));
 }
 
 void compose_volumes_read(const struct compose *compose, struct compose_service *service)
@@ -112,7 +112,7 @@ void compose_volumes_read(const struct compose *compose, struct compose_service 
             if (!text || text[0] != '/')
                 continue;
             text_add_bytes(&TEXT_CLEARED(target), text, strcspn(text, ":"));
-            volume_mount_add(service, target, VOLUME_TMPFS, value_place(compose, i));
+            volume_mount_add(service, target, VOLUME_TMPFS, yaml_value_locate(compose, i));
         }
     }
 }
@@ -148,8 +148,8 @@ static bool has_mount_at(const struct compose_service *service, const char *targ
 
 /* PostgreSQL 18 moved the directory and the VOLUME.  If the tag names no version, the image may
  * have been pulled before or after that, so the mounts decide. */
-static struct data_directory postgres_directory(const struct compose_service *service,
-                                                const char *image)
+static struct data_directory postgres_data_directory_find(const struct compose_service *service,
+                                                          const char *image)
 {
     enum { FIRST_VERSIONED = 18 };
     struct data_directory directory = {"/var/lib/postgresql/data", "/var/lib/postgresql/data"};
@@ -173,7 +173,7 @@ static struct data_directory data_directory_find(const struct compose_service *s
     if (layout && layout->directory)
         text_add(&TEXT(directory.path), layout->directory);
     else if (layout)
-        directory = postgres_directory(service, image);
+        directory = postgres_data_directory_find(service, image);
     const char *chosen = service->data_directory[0] ? service->data_directory : NULL,
                *option = strstr(service->command, "--dbpath");
     if (option && sscanf(option, "--dbpath%*[= ]%255s", dbpath) == 1)
@@ -195,7 +195,7 @@ static struct data_directory data_directory_find(const struct compose_service *s
 
 /* --- the volume --- */
 
-static bool folder_contains(const char *folder, const char *path)
+static bool folder_contains_path(const char *folder, const char *path)
 {
     const size_t bytes = strlen(folder);
     return bytes > 0 && strncmp(path, folder, bytes) == 0 && (!path[bytes] || path[bytes] == '/');
@@ -227,13 +227,13 @@ struct volume_mount data_volume_find(const struct compose_service *service,
     /* The deepest mount hides those above it. */
     struct volume_mount found = {.place = service->source};
     for (uint32_t i = 0; i < service->volume_count; i++)
-        if (folder_contains(service->volumes[i].target, directory.path) &&
+        if (folder_contains_path(service->volumes[i].target, directory.path) &&
             strlen(service->volumes[i].target) >= strlen(found.target))
             found = service->volumes[i];
     if (found.type == VOLUME_NONE && (has_unread_settings || has_mount_at(service, "")) &&
         data_volume_guess(service).type == VOLUME_PERSISTENT)
         return data_volume_guess(service);
-    const bool is_in_image_volume = folder_contains(directory.image_volume, directory.path);
+    const bool is_in_image_volume = folder_contains_path(directory.image_volume, directory.path);
     if (found.type != VOLUME_NONE &&
         !(is_in_image_volume && strlen(found.target) < strlen(directory.image_volume)))
         return found;

@@ -33,7 +33,7 @@ static bool is_name_char(char c)
 }
 
 /* Returns 100 * major + minor, or 0 unless the text starts with a version. */
-static uint32_t version_number_parse(const char *text)
+static uint32_t parse_major_minor_version(const char *text)
 {
     if (*text < '1' || *text > '9' || text[1] != '.' || !isdigit((unsigned char)text[2]))
         return 0;
@@ -41,7 +41,7 @@ static uint32_t version_number_parse(const char *text)
 }
 
 /* Reads the name in `${name}`, `$name`, `Versions.NAME`, `.ref = "name"` or `property("name")`. */
-static void reference_read(const char *at, char name[VARIABLE_BYTES])
+static void parse_variable_reference(const char *at, char name[VARIABLE_BYTES])
 {
     static const char *const wrappers[] = {".ref",   "project.",  "rootProject.", "property(",
                                            "extra[", "Versions.", "Version.",     "Dependencies."};
@@ -55,7 +55,7 @@ static void reference_read(const char *at, char name[VARIABLE_BYTES])
 }
 
 /* Returns where the number follows a name of Spring Boot at `at`, or NULL. */
-static const char *named_version_find(struct version_search *search, const char *at)
+static const char *find_version_after_boot_name(struct version_search *search, const char *at)
 {
     char letters[64], reference[VARIABLE_BYTES] = "";
     struct text text = TEXT_CLEARED(letters);
@@ -64,9 +64,10 @@ static const char *named_version_find(struct version_search *search, const char 
             continue;
         text_add_char(&text, *at);
         if (!isalnum((unsigned char)at[1]) && import_has_word(letters, COORDINATES))
-            reference_read(at + 1, reference);
+            parse_variable_reference(at + 1, reference);
     }
-    if (version_number_parse(at) != 0 && import_has_word(letters, COORDINATES "|" USUAL_VARIABLES))
+    if (parse_major_minor_version(at) != 0 &&
+        import_has_word(letters, COORDINATES "|" USUAL_VARIABLES))
         return at;
     if (!search->referenced[0])
         memcpy(search->referenced, reference, sizeof reference);
@@ -74,18 +75,18 @@ static const char *named_version_find(struct version_search *search, const char 
 }
 
 /* Returns where the number follows a definition of the variable at `at`, or NULL. */
-static const char *variable_value_find(const char *at, const char *name)
+static const char *find_version_in_variable(const char *at, const char *name)
 {
     if (strncmp(at, name, strlen(name)) != 0 || is_name_char(at[strlen(name)]))
         return NULL;
     at += strlen(name);
     at += strncmp(at, " by extra", 9) == 0 ? 9 : 0;
     at += strspn(at, " \t=:>,(]\"'");
-    return version_number_parse(at) != 0 ? at : NULL;
+    return parse_major_minor_version(at) != 0 ? at : NULL;
 }
 
 /* Returns where the text has the version, or NULL. */
-static const char *version_text_search(struct version_search *search, const char *text)
+static const char *find_version_in_text(struct version_search *search, const char *text)
 {
     for (const char *at = text; *at; at++) {
         const bool is_url = at > text && at[-1] == ':';
@@ -96,8 +97,8 @@ static const char *version_text_search(struct version_search *search, const char
         const bool starts_name = at == text || !is_name_char(at[-1]) ||
                                  (at - text >= 4 && strncmp(at - 4, "ext.", 4) == 0);
         const char *number = !starts_name         ? NULL
-                             : search->wanted[0]  ? variable_value_find(at, search->wanted)
-                             : strchr("sSo", *at) ? named_version_find(search, at)
+                             : search->wanted[0]  ? find_version_in_variable(at, search->wanted)
+                             : strchr("sSo", *at) ? find_version_after_boot_name(search, at)
                                                   : NULL;
         if (number)
             return number;
@@ -107,8 +108,8 @@ static const char *version_text_search(struct version_search *search, const char
 }
 
 /* Searches the build files of this folder, and then those of each folder above it. */
-static void version_files_search(struct compose *compose, struct spring *spring, const char *folder,
-                                 struct version_search *search)
+static void find_version_in_build_files(struct compose *compose, struct spring *spring,
+                                        const char *folder, struct version_search *search)
 {
     const struct project *project = compose->import->project;
     char *parent = xstrdup(folder), name[64];
@@ -117,9 +118,9 @@ static void version_files_search(struct compose *compose, struct spring *spring,
         while (spring->version == 0 && text_list_next(&names, name, sizeof name)) {
             char *path = path_join(parent, name);
             char *text = import_is_file(compose->import, path) ? project_read(path) : NULL;
-            const char *number = text ? version_text_search(search, text) : NULL;
+            const char *number = text ? find_version_in_text(search, text) : NULL;
             if (number) {
-                spring->version = version_number_parse(number);
+                spring->version = parse_major_minor_version(number);
                 spring->version_line = import_line_number(text, number);
                 spring->version_file = path;
             } else {
@@ -139,9 +140,9 @@ static void version_files_search(struct compose *compose, struct spring *spring,
 void boot_version_find(struct compose *compose, struct spring *spring, const char *folder)
 {
     struct version_search search = {"", ""};
-    version_files_search(compose, spring, folder, &search);
+    find_version_in_build_files(compose, spring, folder, &search);
     if (spring->version != 0 || !search.referenced[0])
         return;
     memcpy(search.wanted, search.referenced, sizeof search.wanted);
-    version_files_search(compose, spring, folder, &search);
+    find_version_in_build_files(compose, spring, folder, &search);
 }

@@ -12,8 +12,9 @@ static bool has_lettuce_7(const struct compose_service *service)
     return service->spring->version >= 401;
 }
 
-static void version_default_cite(struct compose *compose, const struct compose_service *service,
-                                 const char *parameter, const char *text)
+static void cite_boot_version_default(struct compose *compose,
+                                      const struct compose_service *service, const char *parameter,
+                                      const char *text)
 {
     const struct spring *spring = service->spring;
     import_fact(compose->import, parameter, NULL,
@@ -22,7 +23,7 @@ static void version_default_cite(struct compose *compose, const struct compose_s
 }
 
 /* Turns a literal such as `3)` or `Duration.ofSeconds(15))` into a value of the lab. */
-static bool argument_parse(const char *argument, struct text *value)
+static bool parse_java_literal(const char *argument, struct text *value)
 {
     static const char *const units[][2] = {
         {"Millis", "ms"}, {"Seconds", "s"}, {"Minutes", "min"}, {"Hours", "h"}};
@@ -43,12 +44,13 @@ static bool argument_parse(const char *argument, struct text *value)
 }
 
 /* Gives the argument of the first call of `setter` in `code` to the parameter. */
-static void setter_take(struct compose *compose, struct given *given, const char *code,
-                        struct source_line source, const char *setter, const char *parameter)
+static void import_setter_argument(struct compose *compose, struct given *given, const char *code,
+                                   struct source_line source, const char *setter,
+                                   const char *parameter)
 {
     const char *call = strstr(code, setter);
     char value[32];
-    if (call && !(argument_parse(call + strlen(setter), &TEXT_CLEARED(value)) &&
+    if (call && !(parse_java_literal(call + strlen(setter), &TEXT_CLEARED(value)) &&
                   given_try(given, parameter, value)))
         import_assume_setting(
             compose->import, parameter,
@@ -57,7 +59,7 @@ static void setter_take(struct compose *compose, struct given *given, const char
             parameter, import_short_path(compose->import, source.file));
 }
 
-static void keepalive_defaults_take(const struct compose_service *service, struct given *given)
+static void apply_keepalive_defaults(const struct compose_service *service, struct given *given)
 {
     given_try(given, "so_keepalive", "yes");
     if (!has_lettuce_7(service))
@@ -77,10 +79,10 @@ void lettuce_keepalive_take(struct compose *compose, const struct compose_servic
         if (strstr(options, ".enable()") || strstr(options, ".enable(true") ||
             (has_lettuce_7(service) && !strstr(options, ".enable(false") &&
              !strstr(options, ".disable("))) {
-            keepalive_defaults_take(service, given);
-            setter_take(compose, given, options, source, ".idle(", "tcp_keepidle");
-            setter_take(compose, given, options, source, ".interval(", "tcp_keepintvl");
-            setter_take(compose, given, options, source, ".count(", "tcp_keepcnt");
+            apply_keepalive_defaults(service, given);
+            import_setter_argument(compose, given, options, source, ".idle(", "tcp_keepidle");
+            import_setter_argument(compose, given, options, source, ".interval(", "tcp_keepintvl");
+            import_setter_argument(compose, given, options, source, ".count(", "tcp_keepcnt");
             import_fact(compose->import, "so_keepalive", NULL, source, "KeepAliveOptions");
         }
     } else if (code && strstr(code, ".keepAlive(true")) {
@@ -88,10 +90,10 @@ void lettuce_keepalive_take(struct compose *compose, const struct compose_servic
         given_try(given, "so_keepalive", "yes");
         import_fact(compose->import, "so_keepalive", NULL, source, "keepAlive(true)");
     } else if (has_lettuce_7(service) && !(code && strstr(code, ".keepAlive(false"))) {
-        keepalive_defaults_take(service, given);
-        version_default_cite(compose, service, "so_keepalive",
-                             TR("Lettuce uses TCP keepalive by default since Spring Boot 4.1",
-                                "Spring Boot 4.1부터 Lettuce는 기본으로 TCP keepalive 사용"));
+        apply_keepalive_defaults(service, given);
+        cite_boot_version_default(compose, service, "so_keepalive",
+                                  TR("Lettuce uses TCP keepalive by default since Spring Boot 4.1",
+                                     "Spring Boot 4.1부터 Lettuce는 기본으로 TCP keepalive 사용"));
     }
     free(code);
 }
@@ -106,16 +108,16 @@ void lettuce_adaptive_refresh_take(struct compose *compose, const struct compose
     const bool is_default =
         has_lettuce_7(service) && !(code && strstr(code, "disableAllAdaptiveRefreshTriggers"));
     if (is_default && !is_enabled_in_code)
-        version_default_cite(compose, service, "cluster.refresh.adaptive",
-                             TR("adaptive refresh is the default since Spring Boot 4.1",
-                                "Spring Boot 4.1부터 적응형 갱신이 기본값"));
+        cite_boot_version_default(compose, service, "cluster.refresh.adaptive",
+                                  TR("adaptive refresh is the default since Spring Boot 4.1",
+                                     "Spring Boot 4.1부터 적응형 갱신이 기본값"));
     if (is_default || is_enabled_in_code) {
         given_try(given, "cluster.refresh.adaptive", "yes");
         if (has_lettuce_7(service))
             given_try(given, "adaptiveRefreshTriggersTimeout", "5s");
         if (code)
-            setter_take(compose, given, code, source, ".adaptiveRefreshTriggersTimeout(",
-                        "adaptiveRefreshTriggersTimeout");
+            import_setter_argument(compose, given, code, source, ".adaptiveRefreshTriggersTimeout(",
+                                   "adaptiveRefreshTriggersTimeout");
     }
     free(code);
 }

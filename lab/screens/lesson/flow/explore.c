@@ -11,12 +11,12 @@ bool flow_has_explore(const struct model *model)
            !flow->explore_is_broken && lesson_has_experiment(flow->lesson);
 }
 
-static void go_to_guess(struct model *model)
+static void go_to_guess_step(struct model *model)
 {
     flow_step(model, STEP_PREDICT);
 }
 
-static void add_to_mask(struct experiment_mask *to, const struct experiment_mask *mask)
+static void merge_experiment_mask(struct experiment_mask *to, const struct experiment_mask *mask)
 {
     to->controls |= mask->controls;
     to->actions |= mask->actions;
@@ -28,7 +28,7 @@ static void add_to_mask(struct experiment_mask *to, const struct experiment_mask
 bool flow_open_explore(struct model *model, struct text *why)
 {
     static const struct words next_label = {{"Next: Guess", "다음: 예측"}};
-    static const struct explore_host host = {&next_label, go_to_guess, flow_open_sandbox};
+    static const struct explore_host host = {&next_label, go_to_guess_step, flow_open_sandbox};
     struct explore_options options = {.host = &host, .starts_tour = true};
     if (explore_resume(model))
         return true;
@@ -37,10 +37,11 @@ bool flow_open_explore(struct model *model, struct text *why)
     if (!experiment)
         return false;
     if (options.tour)
-        add_to_mask(&options.hidden, &options.tour->hidden);
+        merge_experiment_mask(&options.hidden, &options.tour->hidden);
     /* The host may have finished the lesson, but the group has not. */
     if (flow_of(model)->group || !home_of(model)->done[flow_lesson_index(model)])
-        add_to_mask(&options.hidden, options.tour ? &options.tour->later : &experiment->later);
+        merge_experiment_mask(&options.hidden,
+                              options.tour ? &options.tour->later : &experiment->later);
     explore_open(model, experiment, &options);
     return true;
 }

@@ -1,4 +1,5 @@
 /* Notes each table that Explore completes during a meeting. */
+#include <assert.h>
 #include <string.h>
 
 #include "lab/app/explore/stepper/stepper.h"
@@ -50,6 +51,7 @@ void meeting_note_comparison(struct model *model)
         return;
     describe_comparison(&comparison, explore_of(model));
     uint32_t index = find_comparison(record, comparison.heading[LANGUAGE_EN]);
+    assert(index <= COMPARISONS_MAX);
     if (index == COMPARISONS_MAX) {
         if (!record->has_dropped_comparison)
             model_tell(model,

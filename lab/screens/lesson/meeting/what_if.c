@@ -37,13 +37,13 @@ void meeting_open_what_if(struct model *model)
     explore_open(model, experiment, &options);
 }
 
-static void close_what_if(struct model *model)
+static void close_what_if_screen(struct model *model)
 {
     explore_close(model);
     model_show_first(model, meeting_of(model)->what_if_from);
 }
 
-static void draw_what_if(const struct model *model, struct canvas *canvas)
+static void draw_what_if_screen(const struct model *model, struct canvas *canvas)
 {
     explore_draw(model, canvas, lesson_header(model, canvas));
 }
@@ -53,14 +53,14 @@ static const struct action what_if_keys[] = {
     {"Esc",
      ON_LINE,
      {"back to the question", "질문으로 돌아가기"},
-     .call = close_what_if,
+     .call = close_what_if_screen,
      .group = KEYS_GENERAL},
     {0}};
 
 const struct screen what_if_screen = {.name = "what-if",
                                       .shows = SHOWS_EXPERIMENT | SHOWS_PHONE | SHOWS_WORK,
                                       .back = TO_HOME,
-                                      .draw = draw_what_if,
+                                      .draw = draw_what_if_screen,
                                       .keys = what_if_keys,
                                       .step = explore_step_value,
                                       .row_clicked = explore_click_row,
