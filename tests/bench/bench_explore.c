@@ -28,7 +28,7 @@ struct timing {
 static struct model model;
 static struct canvas canvas;
 
-static void open_change(const struct change *change)
+static void open_changed_experiment(const struct change *change)
 {
     const struct explore_request request = {.name = change->experiment,
                                             .words = change->words,
@@ -50,11 +50,11 @@ static void play_frame(double elapsed_s)
 }
 
 /* No row is cached, which is the worst case. The first frame is a whole period after the key. */
-static struct timing time_change(const struct change *change)
+static struct timing time_setting_change(const struct change *change)
 {
     const struct explore *explore = explore_of(&model);
     struct timing timing = {0};
-    open_change(change);
+    open_changed_experiment(change);
     double start_s = clock_seconds(), frame_s = start_s;
     explore_choose_value(&model, change->value);
     while (timing.move_s == 0 || timing.table_s == 0) {
@@ -74,7 +74,7 @@ static struct timing time_change(const struct change *change)
     return timing;
 }
 
-static void report_change(const struct change *change)
+static void report_setting_change_latency(const struct change *change)
 {
     double moves[ROUNDS], rows[ROUNDS], tables[ROUNDS];
     char name[128] = "", work[160];
@@ -82,7 +82,7 @@ static void report_change(const struct change *change)
                 change->words[0] ? change->words[0] : "", change->words[1] ? change->words[1] : "",
                 change->compared);
     for (int i = 0; i < ROUNDS; i++) {
-        struct timing timing = time_change(change);
+        struct timing timing = time_setting_change(change);
         moves[i] = timing.move_s;
         rows[i] = timing.row_s;
         tables[i] = timing.table_s;
@@ -96,10 +96,10 @@ static void report_change(const struct change *change)
 }
 
 /* The frames follow each other without a pause, so that the hour takes seconds. */
-static void report_hour(const char *experiment)
+static void report_memory_after_an_hour(const char *experiment)
 {
     double early = 0;
-    open_change(&(struct change){.experiment = experiment});
+    open_changed_experiment(&(struct change){.experiment = experiment});
     for (int frame = 0; frame < HOUR_S / FRAME_S; frame++) {
         update_time(&model, (uint64_t)(FRAME_S * 1e9));
         while (update_work(&model))
@@ -126,10 +126,10 @@ int main(void)
     if (!canvas_init(&canvas, 40, 120))
         return 1;
     update_size(&model, canvas.rows, canvas.columns);
-    report_hour("persistence");
-    report_hour("websocket");
+    report_memory_after_an_hour("persistence");
+    report_memory_after_an_hour("websocket");
     for (size_t i = 0; i < sizeof changes / sizeof *changes; i++)
-        report_change(&changes[i]);
+        report_setting_change_latency(&changes[i]);
     model_release(&model);
     canvas_release(&canvas);
     return 0;

@@ -9,7 +9,7 @@
 
 static struct model model;
 
-static double time_table(const char *lesson)
+static double time_stepper_table(const char *lesson)
 {
     double start_s = clock_seconds();
     if (!explore_request_open(&model, &(struct explore_request){.name = lesson})) {
@@ -21,12 +21,12 @@ static double time_table(const char *lesson)
     return clock_seconds() - start_s;
 }
 
-static void report_table(const char *lesson)
+static void report_stepper_table_time(const char *lesson)
 {
     double tables[ROUNDS];
     char work[64];
     for (int i = 0; i < ROUNDS; i++)
-        tables[i] = time_table(lesson);
+        tables[i] = time_stepper_table(lesson);
     snprintf(work, sizeof work, "The stepper's table: lesson %s", lesson);
     printf("%-56s %.2f s\n", work, median(tables));
     keep_goal(work, median(tables), "s", AT_MOST, 1);
@@ -51,7 +51,7 @@ static void open_longest_race(struct race *race)
     }
 }
 
-static void report_limit(void)
+static void report_cost_at_search_limit(void)
 {
     static struct race race;
     open_longest_race(&race);
@@ -72,9 +72,9 @@ int main(void)
 {
     static const char *const lessons[] = {"19", "20", "21", "22", "23"};
     model_init(&model, screens, LANGUAGE_EN);
-    report_limit();
+    report_cost_at_search_limit();
     for (size_t i = 0; i < sizeof lessons / sizeof *lessons; i++)
-        report_table(lessons[i]);
+        report_stepper_table_time(lessons[i]);
     model_release(&model);
     return 0;
 }

@@ -42,17 +42,19 @@ class Parser(HTMLParser):
 
 class Pages(RoundTrip):
     def write_pages(self, text: Texts) -> list[Node]:
-        def line() -> str:
+        def generate_line() -> str:
             return text("\n", trimmed=True)
 
-        def prose() -> str:
-            return re.sub(r"([!-/:-@\[-`{-~])", r"\\\1", line())
+        def generate_escaped_prose() -> str:
+            return re.sub(r"([!-/:-@\[-`{-~])", r"\\\1", generate_line())
 
-        def quoted() -> str:
-            return '"' + prose().replace("\\", "\\\\").replace('"', '\\"') + '"'
+        def generate_quoted_prose() -> str:
+            return '"' + generate_escaped_prose().replace("\\", "\\\\").replace('"', '\\"') + '"'
 
-        source = (f"---\nid: own\ntitle: {line()}\nasks: {line()}\nminutes: 1\nexplore: tour\n---\n## predict\n\n{prose()}\n\n"
-                  f"```lab\npredict q choice {quoted()} a={quoted()} b={quoted()}\n```\n\n## explain\n\n{prose()}\n\n- {prose()}\n")
+        source = (f"---\nid: own\ntitle: {generate_line()}\nasks: {generate_line()}\nminutes: 1\nexplore: tour\n---\n"
+                  f"## predict\n\n{generate_escaped_prose()}\n\n"
+                  f"```lab\npredict q choice {generate_quoted_prose()} a={generate_quoted_prose()} b={generate_quoted_prose()}\n```\n\n"
+                  f"## explain\n\n{generate_escaped_prose()}\n\n- {generate_escaped_prose()}\n")
         stop = {"button": text(), "address": f"#{text()}", "text": text(), "headline": text()}
         given = {"site": f"https://example.com/{text()}/", "code": text(trimmed=True), "answers": [text()], "topic": {"en": text(), "ids": ["own"]},
                  "experiment": {"id": text(), "name": "tour", "language": "en", "title": text(), "stops": [stop]}}

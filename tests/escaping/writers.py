@@ -32,7 +32,7 @@ def parse_markdown(markdown: str) -> list[Node]:
     """Returns each element's path and each run of text.  A bare URL or address may become a link if it keeps its text."""
     nodes: list[Node] = []
 
-    def visit(element: ElementTree.Element, path: str) -> None:
+    def collect_nodes(element: ElementTree.Element, path: str) -> None:
         tag, text = element.tag.rpartition("}")[2], element.text or ""
         if tag == "link" and len(element) == 1 and re.search(r"www\.|://|@", element[0].text or "") and \
                 unquote(element.get("destination", "")).endswith(unquote(element[0].text or "")):
@@ -44,18 +44,18 @@ def parse_markdown(markdown: str) -> list[Node]:
             return
         nodes.append((f"{path}/{tag}", text if tag.startswith(("code", "html")) else unquote(element.get("destination", ""))))
         for child in element:
-            visit(child, f"{path}/{tag}")
+            collect_nodes(child, f"{path}/{tag}")
 
-    visit(ElementTree.fromstring(subprocess.run(CMARK, input=markdown.encode(), capture_output=True, check=True).stdout), "")
+    collect_nodes(ElementTree.fromstring(subprocess.run(CMARK, input=markdown.encode(), capture_output=True, check=True).stdout), "")
     return nodes
 
 
-def quote(text: str) -> str:
+def quote_string(text: str) -> str:
     """Quotes a string of a world, a lesson or a progress export."""
     return '"' + text.replace("\\", "\\\\").replace('"', '\\"').replace("\n", "\\n") + '"'
 
 
-def as_source(text: str) -> str:
+def escape_as_markdown(text: str) -> str:
     """Returns the Markdown that an author would write for this text."""
     return re.sub(r"([!-/:-@\[-`{-~])", r"\\\1", text)
 
@@ -72,7 +72,7 @@ class Writers(RoundTrip):
         self.env = {**os.environ, "OUTAGE_PROGRESS": str(self.folder / "progress.db"), "XDG_DATA_HOME": str(self.folder),
                     "TERM": "xterm-256color", "LC_ALL": "C.UTF-8"}
 
-    def outage(self, *words: str, stdin: str = "") -> str:
+    def run_outage(self, *words: str, stdin: str = "") -> str:
         done = subprocess.run([OUTAGE, "--lang", "en", *words], cwd=self.folder, env=self.env, input=stdin.encode(), capture_output=True)
         self.assertEqual(done.returncode, 0, (words, done.stderr.decode()))
         return done.stdout.decode()
@@ -80,10 +80,10 @@ class Writers(RoundTrip):
     def create_lesson(self) -> None:
         """It becomes the only lesson, so that its id is the name of its folder."""
         self.enter_new_folder()
-        self.outage("new", "lesson", "own")
+        self.run_outage("new", "lesson", "own")
         self.env["OUTAGE_DATA"] = str(self.folder)
 
-    def replace_in(self, name: str, replacements: dict[str, str]) -> None:
+    def replace_in_file(self, name: str, replacements: dict[str, str]) -> None:
         source = (self.folder / name).read_text()
         for pattern, text in replacements.items():
             source, count = re.subn(pattern, lambda _: text, source, count=1, flags=re.M)
@@ -91,50 +91,50 @@ class Writers(RoundTrip):
         (self.folder / name).write_text(source)
 
     def import_progress(self, records: list[str]) -> None:
-        self.outage("progress", "import", "-", stdin="outage-progress 4\n" + "".join(f"{record} changed={TIME}\n" for record in records))
+        self.run_outage("progress", "import", "-", stdin="outage-progress 4\n" + "".join(f"{record} changed={TIME}\n" for record in records))
 
     def import_meeting(self, records: list[str]) -> None:
         self.import_progress([f"meeting started={TIME} ended={TIME}", *records])
 
     def write_meeting(self, text: Texts) -> list[Node]:
         self.create_lesson()
-        self.replace_in("lessons/101-own/en.md", {
+        self.replace_in_file("lessons/101-own/en.md", {
             "^title: .*": "title: " + text("`\n", trimmed=True),
-            '"What does the app see.*': "{} a={} b={}".format(*(quote(text("`\n")) for _ in range(3)))})
+            '"What does the app see.*': "{} a={} b={}".format(*(quote_string(text("`\n")) for _ in range(3)))})
         names = [text("\n", max_bytes=40) for _ in range(4)]
-        records = [f"agenda meeting={TIME} language=\"en\" people={quote(chr(10).join(names))} lessons=\"\" at=0"]
-        records += [f"note meeting={TIME} lesson=\"\" kind=0 words={quote(text())} taken=2026-01-05T10:00:00.{i:03}Z" for i in range(120)]
+        records = [f"agenda meeting={TIME} language=\"en\" people={quote_string(chr(10).join(names))} lessons=\"\" at=0"]
+        records += [f"note meeting={TIME} lesson=\"\" kind=0 words={quote_string(text())} taken=2026-01-05T10:00:00.{i:03}Z" for i in range(120)]
         for order, (lesson, question) in enumerate((("101-own", "hears"), (text(max_bytes=40), "gone"))):
             started = f"started=2026-01-05T10:00:0{order}.000Z"
-            key, subject = f"lesson={quote(lesson)} {started}", f"subject={quote(lesson)} {started}"
+            key, subject = f"lesson={quote_string(lesson)} {started}", f"subject={quote_string(lesson)} {started}"
             records.append(f"attempt {key} step=6 seed=1 meeting={TIME} lines=\"\"")
             asked, unit = (text("`"), text(max_bytes=20)) if order else ("", "")
-            records.append(f"counted {key} question=\"{question}\" asked={quote(asked)} unit={quote(unit)} choice={1 - order} number=1")
+            records.append(f"counted {key} question=\"{question}\" asked={quote_string(asked)} unit={quote_string(unit)} choice={1 - order} number=1")
             for person, name in enumerate(names):
-                who = f"person={person} name={quote(name)}"
-                records.append(f"guess {key} question=\"{question}\" round=1 {who} words={quote(text(max_bytes=30) if order else '')} "
+                who = f"person={person} name={quote_string(name)}"
+                records.append(f"guess {key} question=\"{question}\" round=1 {who} words={quote_string(text(max_bytes=30) if order else '')} "
                                f"number={person % 2} seed=1")
-                records.append(f"sentence {key} question=\"{question}\" {who} words={quote(text())}")
-            records.append(f"note meeting={TIME} lesson={quote(lesson)} kind=1 words={quote(text())} taken={TIME}")
+                records.append(f"sentence {key} question=\"{question}\" {who} words={quote_string(text())}")
+            records.append(f"note meeting={TIME} lesson={quote_string(lesson)} kind=1 words={quote_string(text())} taken={TIME}")
             results = {("recap", f"{part}/en"): text("`") for part in ("scenario", "cause", "term", "prompt")}
             results |= {("comparison", "1/heading/en"): text(), ("comparison", "1/table/en"): text() + "\n",
                         ("comparison", "1/link/en"): text() + "."}
-            records += [f"result topic=\"meeting-{topic}\" {subject} name=\"{name}\" number=0 words={quote(words)}"
+            records += [f"result topic=\"meeting-{topic}\" {subject} name=\"{name}\" number=0 words={quote_string(words)}"
                         for (topic, name), words in results.items()]
         self.import_meeting(records)
-        return parse_markdown(self.outage("retro"))
+        return parse_markdown(self.run_outage("retro"))
 
     def test_meeting_summary(self) -> None:
         self.assert_round_trip(self.write_meeting)
 
     def test_meeting_files_and_links(self) -> None:
         key = f"lesson=\"gone\" started={TIME}"
-        self.import_meeting([f"attempt {key} step=6 seed=1 meeting={TIME} lines=\"\"", f"run {key} words={quote(WORLD + 'run 2s')}",
-                             *(f"result topic=\"meeting-comparison\" subject=\"gone\" started={TIME} name=\"{i}/link/en\" number=1 words={quote(url)}"
+        self.import_meeting([f"attempt {key} step=6 seed=1 meeting={TIME} lines=\"\"", f"run {key} words={quote_string(WORLD + 'run 2s')}",
+                             *(f"result topic=\"meeting-comparison\" subject=\"gone\" started={TIME} name=\"{i}/link/en\" number=1 words={quote_string(url)}"
                                for i, url in ((1, "script"), (2, "https://example.com/#a=<b> c&amp;d")))])
         for seed in SEEDS:
             stem = f"{Texts(seed)('/' + BLANKS)}{seed}"
-            self.outage("retro", f"./{stem}.md")
+            self.run_outage("retro", f"./{stem}.md")
             nodes = parse_markdown((self.folder / f"{stem}.md").read_text())
             self.assertIn(("/document/paragraph/image", f"{stem}-gone.svg"), nodes)
             self.assertEqual([os.path.normpath(word) for word in shlex.split(nodes[-1][1])], ["outage", f"{stem}-gone.lab"])
@@ -145,23 +145,24 @@ class Writers(RoundTrip):
         notes = ["max_connections가 151이라서 3~5초 걸렸습니다", "p99 > 200 ms & errors < 5% (C#, 1.5x) -> see #3!", "SELECT * FROM orders",
                  "10 * 2 = 20", "-5 ms", "1.5초", "[WARN] pool is full", "C:\\Users\\me", "user:* | wc", "https://example.com/a_b?c=d&e=f#g",
                  "감사합니다~~ ^^", "주문_테이블_인덱스", "R&D"]
-        self.import_meeting([f"note meeting={TIME} lesson=\"\" kind=0 words={quote(note)} taken={TIME}" for note in notes])
-        self.assertEqual(sorted(self.outage("retro").split("## Other notes")[1].strip().splitlines()), sorted(f"- {note}" for note in notes))
+        self.import_meeting([f"note meeting={TIME} lesson=\"\" kind=0 words={quote_string(note)} taken={TIME}" for note in notes])
+        self.assertEqual(sorted(self.run_outage("retro").split("## Other notes")[1].strip().splitlines()), sorted(f"- {note}" for note in notes))
 
     def write_incident(self, text: Texts) -> list[Node]:
-        def prose() -> str:
-            return as_source(text("\n", trimmed=True))
+        def generate_escaped_prose() -> str:
+            return escape_as_markdown(text("\n", trimmed=True))
 
         self.enter_new_folder()
-        self.outage("new", "incident", "own")
-        self.replace_in("on-call/101-own/world.lab", {"rate=130/s connections=100": "rate=2/s connections=2", "^stop api-2": "stop lb-1"})
-        blocks = [f"{prose()}\n\n- {prose()}\n- a **b{prose()}c** d `````` {text(chr(10), trimmed=True)} `````` {prose()}\n" for _ in range(8)]
-        self.replace_in("on-call/101-own/en.md", {
-            "^title: .*": "title: " + text("`\n", trimmed=True), "^- wait: .*": f"- wait: {prose()}",
+        self.run_outage("new", "incident", "own")
+        self.replace_in_file("on-call/101-own/world.lab", {"rate=130/s connections=100": "rate=2/s connections=2", "^stop api-2": "stop lb-1"})
+        blocks = [f"{generate_escaped_prose()}\n\n- {generate_escaped_prose()}\n- a **b{generate_escaped_prose()}c** d "
+                  f"`````` {text(chr(10), trimmed=True)} `````` {generate_escaped_prose()}\n" for _ in range(8)]
+        self.replace_in_file("on-call/101-own/en.md", {
+            "^title: .*": "title: " + text("`\n", trimmed=True), "^- wait: .*": f"- wait: {generate_escaped_prose()}",
             "^One of the two servers.*": "\n".join(blocks) + f"\n~~~~~~~~sh\n{text(chr(10), trimmed=True)}\n~~~~~~~~"})
         notes = [f"# {text(BLANKS, trimmed=True)}" for _ in range(20)]
         answers = [f"x{text(BLANKS, trimmed=True)}" for _ in range(3)]
-        self.outage("on-call", "on-call/101-own", "--plain", stdin="\n".join(["", *notes, "escalate", *answers, "3", "", ""]))
+        self.run_outage("on-call", "on-call/101-own", "--plain", stdin="\n".join(["", *notes, "escalate", *answers, "3", "", ""]))
         [page] = self.folder.glob("on-call-*.md")
         return parse_markdown(page.read_text())
 
@@ -171,15 +172,15 @@ class Writers(RoundTrip):
     def test_check_rejects_another_encoding(self) -> None:
         for kind, folder in (("lesson", "lessons/101-own"), ("incident", "on-call/101-own"), ("brief", "briefs/own")):
             self.enter_new_folder()
-            self.outage("new", kind, "own")
+            self.run_outage("new", kind, "own")
             korean = self.folder / folder / "ko.md"
             korean.write_bytes(korean.read_text().encode("cp949", "ignore"))
             report = subprocess.run([OUTAGE, "--lang", "en", "check", folder], cwd=self.folder, env=self.env, capture_output=True).stdout
             self.assertRegex(report, rb"\A\S+/ko.md:\d+:\d+: invalid UTF-8; save the file with UTF-8 encoding\n")
 
     def test_check_names_a_pasted_space_in_a_heading(self) -> None:
-        self.outage("new", "incident", "own")
-        self.replace_in("on-call/101-own/en.md", {"^## sources": "##\u00a0sources"})
+        self.run_outage("new", "incident", "own")
+        self.replace_in_file("on-call/101-own/en.md", {"^## sources": "##\u00a0sources"})
         report = subprocess.run([OUTAGE, "--lang", "en", "check", "on-call/101-own"], cwd=self.folder, env=self.env, capture_output=True).stdout
         self.assertRegex(report, rb"en.md:\d+:3: warning: .*\(U\+00A0\)")
 
@@ -202,15 +203,16 @@ class Writers(RoundTrip):
                 os.close(terminal)
 
     def write_at_work(self, text: Texts) -> list[Node]:
-        def prose() -> str:
-            return as_source(text("`\n{", trimmed=True))
+        def generate_escaped_prose() -> str:
+            return escape_as_markdown(text("`\n{", trimmed=True))
 
         self.create_lesson()
-        blocks = [f"{prose()}\n\n- {prose()}\n- a `````` {text(chr(10) + '{', trimmed=True)} `````` {prose()}\n" for _ in range(6)]
-        code = "~~~~~~~~sh Redis: {}\n{}\n~~~~~~~~".format(as_source(text(BLANKS + "&", trimmed=True, max_bytes=30)), text("\n", trimmed=True))
-        self.replace_in("lessons/101-own/en.md", {
+        blocks = [f"{generate_escaped_prose()}\n\n- {generate_escaped_prose()}\n- a "
+                  f"`````` {text(chr(10) + '{', trimmed=True)} `````` {generate_escaped_prose()}\n" for _ in range(6)]
+        code = "~~~~~~~~sh Redis: {}\n{}\n~~~~~~~~".format(escape_as_markdown(text(BLANKS + "&", trimmed=True, max_bytes=30)), text("\n", trimmed=True))
+        self.replace_in_file("lessons/101-own/en.md", {
             "^title: .*": "title: " + text("`\n", trimmed=True), "^Check your own Redis.": "\n".join([*blocks, "A lone \\` stays.\n", code]),
-            "^term .*": "term {} {}".format(quote(text("`\n{")), quote(text("`\n{")))})
+            "^term .*": "term {} {}".format(quote_string(text("`\n{")), quote_string(text("`\n{")))})
         self.import_progress([f"attempt lesson=\"101-own\" started={TIME} step=6 seed=7 meeting=- lines=\"\""])
         self.press_until_saved("https://example.com/#own&step=work")
         nodes = parse_markdown((self.folder / "101-own-at-work.md").read_text())
@@ -226,8 +228,8 @@ class Writers(RoundTrip):
             text = Texts(seed)
             name, keys = f"{text('/,' + BLANKS, trimmed=True)}.yml", [text(BLANKS, max_bytes=12) for _ in range(6)]
             self.enter_new_folder()
-            (self.folder / name).write_text("services:\n  web:\n    image: web\n" + "".join(f"    {quote(key)}: 1\n" for key in keys))
-            nodes = parse_markdown(self.outage("review", "--markdown", "--all", "--file", f"./{name}"))
+            (self.folder / name).write_text("services:\n  web:\n    image: web\n" + "".join(f"    {quote_string(key)}: 1\n" for key in keys))
+            nodes = parse_markdown(self.run_outage("review", "--markdown", "--all", "--file", f"./{name}"))
             for path, _ in nodes:
                 self.assertRegex(path, r"^/document(/heading|/paragraph|/list(/item(/paragraph)?)?)?(/text|/code)?$", f"seed {seed}")
             # The review shortens the keys, because they could contain secrets.
@@ -235,9 +237,9 @@ class Writers(RoundTrip):
 
     def write_charts(self, text: Texts) -> list[Node]:
         title = text(BLANKS, trimmed=True, max_bytes=30)
-        (self.folder / "w.lab").write_text(f"world {quote(title)}\n{WORLD}run 2s\n")
-        self.outage("run", "w.lab", "--svg", "run.svg")
-        self.outage("sweep", "w.lab", "--seeds", "1..2", "--jobs", "1", "--svg", "sweep.svg")
+        (self.folder / "w.lab").write_text(f"world {quote_string(title)}\n{WORLD}run 2s\n")
+        self.run_outage("run", "w.lab", "--svg", "run.svg")
+        self.run_outage("sweep", "w.lab", "--seeds", "1..2", "--jobs", "1", "--svg", "sweep.svg")
         return [(element.tag, element.text or "") for name in ("run.svg", "sweep.svg") for element in ElementTree.parse(self.folder / name).iter()]
 
     def test_charts(self) -> None:
@@ -255,14 +257,14 @@ class Writers(RoundTrip):
             text = Texts(seed)
             for name in (f"{text('/').lstrip('-')}.lab" for _ in range(5)):
                 (self.folder / name).write_text(f"{WORLD}run 1s\n")
-                output = self.outage("sweep", name, "--seeds", "1..1", "--jobs", "1", "--csv", "--vary", 'cache.save="60 1 300 5",""')
+                output = self.run_outage("sweep", name, "--seeds", "1..1", "--jobs", "1", "--csv", "--vary", 'cache.save="60 1 300 5",""')
                 header, *rows = self.read_csv(output)
                 self.assertEqual([(row[0], row[header.index("cache.save")]) for row in rows], [(name, "60 1 300 5"), (name, "")], f"seed {seed}")
-                self.assertEqual(self.outage("merge", "-", "--csv", stdin=output), output, f"seed {seed}")
+                self.assertEqual(self.run_outage("merge", "-", "--csv", stdin=output), output, f"seed {seed}")
 
     def test_time_series(self) -> None:
         (self.folder / "w.lab").write_text(f"{WORLD}variant a\nvariant b\nrun 1s\n")
-        rows = self.read_csv(self.outage("run", "w.lab", "--csv"))
+        rows = self.read_csv(self.run_outage("run", "w.lab", "--csv"))
         self.assertEqual([row[:3] for row in rows[-2:]], [["1", "a", "orders.acked"], ["1", "b", "orders.acked"]])
 
 

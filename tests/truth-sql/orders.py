@@ -95,14 +95,14 @@ def find_difference(order: Json, replay: Replay) -> str:
     for index, move in enumerate(order["moves"]):
         if move["move"] in replay.pending:
             return f"move {index + 1}: {move['move']} still waits, but not in the lab"
-        replay.play(move)
+        replay.play_move(move)
     for index, real in sorted(replay.results.items()):
         move = order["moves"][index]
         for fact in ("waited", "ended_at", "error", "result"):
             if fact in real and real[fact] != move.get(fact):
                 return f"move {index + 1}, {move['command']}: `{fact}` is {real[fact]}, but in the lab {move.get(fact)}"
     data = replay.read_data()
-    expected = replay.hide_tokens(order["data"])
+    expected = replay.mask_lock_tokens(order["data"])
     return "" if data == expected else f"the data is {data}, but in the lab {expected}"
 
 
@@ -122,7 +122,7 @@ def describe_traffic(order: Json) -> str:
 def replay_order(order: Json, tables: Tables, redis: Callable[[], RedisConnection], row: Json) -> tuple[str, bool]:
     """Returns the difference or "", and whether a key expired."""
     for timeout_ms in DEADLOCK_TIMEOUTS_MS:
-        tables.reset(timeout_ms)
+        tables.reset_rows(timeout_ms)
         with Replay(tables.server, tables, redis, row) as replay:
             difference = find_difference(order, replay)
         if not difference or not replay.met_postgres_deadlock:

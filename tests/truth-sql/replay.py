@@ -36,10 +36,10 @@ class Tables:
         for name in "ab":
             server.use_level(name, level)
 
-    def read(self) -> dict[str, list[list[int]]]:
+    def read_rows(self) -> dict[str, list[list[int]]]:
         return {table: [[int(key), int(value)] for key, value in self.server.admin.run(f"SELECT id, value FROM {table} ORDER BY id")] for table in self.initial}
 
-    def reset(self, deadlock_timeout_ms: int) -> None:
+    def reset_rows(self, deadlock_timeout_ms: int) -> None:
         """After an insert or a delete, only a new table is free of deleted records, which InnoDB would lock."""
         for table, rows in self.initial.items():
             if not self.are_fresh:
@@ -82,46 +82,46 @@ class Replay:
         """An order that differs can leave a transaction open, and a statement that waits for it."""
         while not failure and (sides := self.in_transaction - set(self.pending)):
             self.roll_back(sides.pop())
-            self.settle_statements()
+            self.wait_for_statements()
 
-    def session(self, side: str) -> Connection:
+    def get_session(self, side: str) -> Connection:
         return self.server.sessions[side.lower()]
 
-    def line(self, move: Json) -> Json:
+    def get_line(self, move: Json) -> Json:
         line: Json = self.code[move["move"]][move["line"] - 1]
         return line
 
-    def step(self, move: Json) -> Json:
-        step: Json = self.line(move)["handler" if move["handler"] else "step"]
+    def get_step(self, move: Json) -> Json:
+        step: Json = self.get_line(move)["handler" if move["handler"] else "step"]
         return step
 
-    def finish(self, side: str, **facts: Any) -> None:
+    def record_move_result(self, side: str, **facts: Any) -> None:
         index = self.pending.pop(side)
         self.results[index] |= {"ended_at": len(self.moves), "error": None, **facts}
-        if variable := self.line(self.moves[index]).get("variable"):
+        if variable := self.get_line(self.moves[index]).get("variable"):
             self.variables[side][variable] = self.results[index].get("result")
 
     # --- SQL ---
 
-    def write_expression(self, side: str, terms: list[Any]) -> str:
-        def write_term(term: Any) -> str:
+    def format_sql_expression(self, side: str, terms: list[Any]) -> str:
+        def format_sql_term(term: Any) -> str:
             if isinstance(term, dict):
                 value = self.variables[side].get(term["variable"])
                 return "NULL" if value is None else str(value)
             expect(term not in ("id", "user", "key", "now", "random"), f"the replay does not know the term `{term}`")
             return {"==": "=", "nil": "NULL"}.get(term, str(term))
 
-        return " ".join(map(write_term, terms))
+        return " ".join(map(format_sql_term, terms))
 
-    def write_statement(self, move: Json) -> str:
-        side, step = move["move"], self.step(move)
+    def format_sql_statement(self, move: Json) -> str:
+        side, step = move["move"], self.get_step(move)
         if step["verb"] in ("begin", "commit"):
             return "ROLLBACK" if move["rollback"] else str(step["verb"]).upper()
-        value = move["operand"] if "operand" in move else self.write_expression(side, step.get("value", [0]))
+        value = move["operand"] if "operand" in move else self.format_sql_expression(side, step.get("value", [0]))
         if step["verb"] == "insert":
             return f"INSERT INTO {step['name']} VALUES ({move['key']}, {value})"
         where = f" WHERE id = {move['key']}" if "key" in move else ""
-        where += f" AND {self.write_expression(side, step['where'])}" if "where" in step else ""
+        where += f" AND {self.format_sql_expression(side, step['where'])}" if "where" in step else ""
         if step["verb"] == "update":
             return f"UPDATE {step['name']} SET value = {value}{where}"
         if step["verb"] == "delete":
@@ -130,35 +130,35 @@ class Replay:
         return f"SELECT {'count(*)' if 'count' in step['flags'] else 'value'} FROM {step['name']}{where}{lock}"
 
     def send_statement(self, move: Json) -> None:
-        verb = self.step(move)["verb"]
+        verb = self.get_step(move)["verb"]
         if verb == "begin":
             self.in_transaction.add(move["move"])
         self.tables.are_fresh &= verb not in ("insert", "delete")
-        self.session(move["move"]).send(self.write_statement(move))
+        self.get_session(move["move"]).send(self.format_sql_statement(move))
 
     def finish_statement(self, side: str) -> None:
-        verb, reply = self.step(self.moves[self.pending[side]])["verb"], self.session(side).reply
+        verb, reply = self.get_step(self.moves[self.pending[side]])["verb"], self.get_session(side).reply
         if verb == "commit":
             self.in_transaction.discard(side)
         if reply.error:
             self.met_postgres_deadlock |= reply.error == "40P01"
-            self.finish(side, error=ERRORS.get(reply.error, "refused"))
+            self.record_move_result(side, error=ERRORS.get(reply.error, "refused"))
         elif verb == "select":
-            self.finish(side, result=int(reply.rows[0][0]) if reply.rows else None)
+            self.record_move_result(side, result=int(reply.rows[0][0]) if reply.rows else None)
         elif verb in ("update", "delete"):
-            self.finish(side, result=reply.changed)
+            self.record_move_result(side, result=reply.changed)
         else:
-            self.finish(side)
+            self.record_move_result(side)
 
     def roll_back(self, side: str) -> None:
         self.in_transaction.discard(side)
-        self.session(side).run("ROLLBACK")
+        self.get_session(side).run("ROLLBACK")
 
-    def settle_statements(self) -> None:
+    def wait_for_statements(self) -> None:
         """Returns when no statement runs, except one that the server reports as blocked. `pause_s` only paces the polling."""
         deadline = time.monotonic() + TIMEOUT_S
         pause_s = 0.0 if all(self.results[index]["waited"] for index in self.pending.values()) else 0.001
-        while sides := {self.session(side): side for side, index in self.pending.items() if self.step(self.moves[index])["class"] == "sql"}:
+        while sides := {self.get_session(side): side for side, index in self.pending.items() if self.get_step(self.moves[index])["class"] == "sql"}:
             if ready := select.select(list(sides), [], [], pause_s)[0]:
                 for session in ready:
                     if session.receive():
@@ -176,8 +176,8 @@ class Replay:
 
     # --- Redis and locks ---
 
-    def name_item(self, move: Json) -> str:
-        return str(self.step(move)["name"]) + (f":{move['key']}" if "key" in move else "")
+    def format_key_name(self, move: Json) -> str:
+        return str(self.get_step(move)["name"]) + (f":{move['key']}" if "key" in move else "")
 
     def set_key(self, key: str, value: object, if_absent: bool, ttl_ns: int) -> bool:
         if not self.get_redis().call("SET", key, value, *["NX"] * if_absent, *["PX", ttl_ns // TTL_UNIT_NS] * bool(ttl_ns)):
@@ -188,7 +188,7 @@ class Replay:
         return True
 
     def run_redis_command(self, move: Json) -> int | None:
-        step, key = self.step(move), self.name_item(move)
+        step, key = self.get_step(move), self.format_key_name(move)
         if step["verb"] == "set":
             return int(self.set_key(key, move["operand"], "nx" in step["flags"], step["options"].get("ttl", 0)))
         expect(step["verb"] in ("get", "delete"), f"the replay does not know `{step['verb']}`")
@@ -197,7 +197,7 @@ class Replay:
 
     def try_lock_step(self, move: Json) -> bool:
         """Returns whether the `lock` or `unlock` has completed."""
-        side, step, key = move["move"], self.step(move), self.name_item(move)
+        side, step, key = move["move"], self.get_step(move), self.format_key_name(move)
         if "target" not in step:
             lock = (move["process"], key)
             holder = self.local_locks.setdefault(lock, side) if step["verb"] == "lock" else self.local_locks.pop(lock)
@@ -210,14 +210,14 @@ class Replay:
 
     def retry_locks(self) -> None:
         for side, index in reversed(list(self.pending.items())):
-            if self.step(self.moves[index])["class"] != "lock":
+            if self.get_step(self.moves[index])["class"] != "lock":
                 continue
             if self.try_lock_step(self.moves[index]):
-                self.finish(side)
+                self.record_move_result(side)
             else:
                 self.results[index]["waited"] = True
 
-    def pass_time(self, duration_ns: int) -> None:
+    def advance_clock(self, duration_ns: int) -> None:
         """Redis cannot follow the lab's clock, so a key is expired by a command when its simulated time is over."""
         end_ns = self.now_ns + duration_ns
         while due := [(time_ns, key) for key, time_ns in self.expiry_ns.items() if time_ns <= end_ns]:
@@ -230,12 +230,12 @@ class Replay:
     # --- Moves ---
 
     def start_line(self, move: Json) -> None:
-        side, step = move["move"], self.step(move)
+        side, step = move["move"], self.get_step(move)
         if move["status"] == "skipped":
             return
         if step["class"] == "local":
             if step["verb"] == "assign":
-                self.variables[side][self.line(move)["variable"]] = move.get("result")
+                self.variables[side][self.get_line(move)["variable"]] = move.get("result")
             return
         if step["class"] not in ("sql", "redis", "lock") or set(step["flags"]) - SUPPORTED_FLAGS or set(step["options"]) - SUPPORTED_OPTIONS:
             raise Failure(f"the replay does not know this step: {move['text']}")
@@ -244,27 +244,27 @@ class Replay:
         if step["class"] == "sql":
             self.send_statement(move)
         elif step["class"] == "redis":
-            self.finish(side, result=self.run_redis_command(move))
+            self.record_move_result(side, result=self.run_redis_command(move))
 
-    def play(self, move: Json) -> None:
+    def play_move(self, move: Json) -> None:
         self.moves.append(move)
         if "line" in move:
             self.start_line(move)
         for side in move["killed"]:
             if side in self.pending:
-                expect(self.step(self.moves[self.pending[side]])["class"] == "lock", "the replay cannot kill a request during a statement")
-                self.finish(side)
+                expect(self.get_step(self.moves[self.pending[side]])["class"] == "lock", "the replay cannot kill a request during a statement")
+                self.record_move_result(side)
             self.roll_back(side)
-        self.settle_statements()
+        self.wait_for_statements()
         self.retry_locks()
         for index in self.pending.values():
             self.results[index]["waited"] = True
-        self.pass_time(move["duration"])
+        self.advance_clock(move["duration"])
 
-    def hide_tokens(self, data: Json) -> Json:
+    def mask_lock_tokens(self, data: Json) -> Json:
         """The lab and the replay choose different tokens, so only a lock's existence is compared."""
         return {"rows": data["rows"], "keys": {key: "locked" if key in self.lock_keys else int(value) for key, value in data["keys"].items()}}
 
     def read_data(self) -> Json:
         keys = {key: self.get_redis().call("GET", key) for key in self.get_redis().call("KEYS", "*")} if self.uses_redis else {}
-        return self.hide_tokens({"rows": self.tables.read(), "keys": keys})
+        return self.mask_lock_tokens({"rows": self.tables.read_rows(), "keys": keys})

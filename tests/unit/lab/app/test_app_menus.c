@@ -25,13 +25,14 @@ static struct lab *open_system(const char *lines)
     return lab;
 }
 
-static bool is_set(const struct lab *lab, const char *name, const char *key, const char *value)
+static bool has_setting_value(const struct lab *lab, const char *name, const char *key,
+                              const char *value)
 {
     const struct world *world = model_world(&lab->model);
     return setting_is(world, component_find(world, name), key, value);
 }
 
-static int64_t metric(const struct lab *lab, const char *name, const char *key)
+static int64_t read_component_metric(const struct lab *lab, const char *name, const char *key)
 {
     return look_number(&lab->model.look, look_part(&lab->model.look, name), key);
 }
@@ -48,15 +49,18 @@ static void persistence_is_one_choice(void **state)
     (void)state;
     struct lab *lab = open_system(REDIS);
     choose_persistence(lab, "RDB and AOF");
-    assert_true(is_set(lab, "cache", "save", "1 1") && is_set(lab, "cache", "appendonly", "yes"));
+    assert_true(has_setting_value(lab, "cache", "save", "1 1") &&
+                has_setting_value(lab, "cache", "appendonly", "yes"));
     choose_persistence(lab, "AOF");
-    assert_true(is_set(lab, "cache", "save", "") && is_set(lab, "cache", "appendonly", "yes"));
+    assert_true(has_setting_value(lab, "cache", "save", "") &&
+                has_setting_value(lab, "cache", "appendonly", "yes"));
     type(lab, "e");
     assert_shows(lab, "AOF flush to disk");
     assert_hides(lab, "Snapshot interval");
     press(lab, KEY_CODE_ESCAPE);
     choose_persistence(lab, "RDB snapshots");
-    assert_true(!is_set(lab, "cache", "save", "") && is_set(lab, "cache", "appendonly", "no"));
+    assert_true(!has_setting_value(lab, "cache", "save", "") &&
+                has_setting_value(lab, "cache", "appendonly", "no"));
     close_lab(lab);
 }
 
@@ -70,7 +74,8 @@ static void no_old_snapshot_survives_the_choice_of_none(void **state)
         choose_persistence(lab, "None");
         if (!stopped) {
             pass(lab, SECOND_NS);
-            assert_true(metric(lab, "cache", "keys") > 1000); /* The choice itself loses nothing. */
+            assert_true(read_component_metric(lab, "cache", "keys") >
+                        1000); /* The choice itself loses nothing. */
             type(lab, "x");
         }
         tab_to(lab, "orders");
@@ -79,7 +84,7 @@ static void no_old_snapshot_survives_the_choice_of_none(void **state)
         type(lab, "r");
         pass(lab, SECOND_NS);
         assert_true(look_part(&lab->model.look, "cache")->up);
-        assert_int_equal(metric(lab, "cache", "keys"), 0);
+        assert_int_equal(read_component_metric(lab, "cache", "keys"), 0);
         close_lab(lab);
     }
 }
@@ -91,11 +96,11 @@ static void the_next_larger_load_is_preselected(void **state)
     tab_to(lab, "cache");
     type(lab, "c");
     press(lab, KEY_CODE_ENTER);
-    assert_true(is_set(lab, "orders", "rate", "600/s"));
+    assert_true(has_setting_value(lab, "orders", "rate", "600/s"));
     tab_to(lab, "orders");
     menu_run(lab, "e", "Traffic");
     press(lab, KEY_CODE_ENTER);
-    assert_true(is_set(lab, "orders", "rate", "1000/s"));
+    assert_true(has_setting_value(lab, "orders", "rate", "1000/s"));
     close_lab(lab);
 }
 
@@ -107,7 +112,7 @@ static void the_traffic_of_a_crowd_is_its_users(void **state)
     assert_shows(lab, "80 users");
     press(lab, KEY_CODE_ENTER);
     pass(lab, SECOND_NS);
-    assert_int_equal(metric(lab, "people", "connections"), 80);
+    assert_int_equal(read_component_metric(lab, "people", "connections"), 80);
     close_lab(lab);
 }
 
@@ -127,7 +132,7 @@ static void enter_fails_over_and_keeps_the_other_targets(void **state)
     pass(lab, SECOND_NS);
     assert_shows(lab, "Point web at copy");
     press(lab, KEY_CODE_ENTER);
-    assert_true(is_set(lab, "web", "calls", "copy,api"));
+    assert_true(has_setting_value(lab, "web", "calls", "copy,api"));
     assert_false(look_part(&lab->model.look, "cache")->up);
     close_lab(lab);
 }
@@ -145,9 +150,9 @@ static void a_second_chat_server_offers_pubsub(void **state)
     press(lab, KEY_CODE_ESCAPE);
     press(lab, KEY_CODE_ENTER);
     pass(lab, SECOND_NS);
-    int64_t missed = metric(lab, "people", "missed");
+    int64_t missed = read_component_metric(lab, "people", "missed");
     pass(lab, 2 * SECOND_NS);
-    assert_int_equal(metric(lab, "people", "missed"), missed);
+    assert_int_equal(read_component_metric(lab, "people", "missed"), missed);
     assert_hides(lab, "share no broker");
     close_lab(lab);
 }

@@ -11,7 +11,7 @@ static const char shop[] =
     "add mysql copy on db-2 replicaof=db\n"
 
 /* In a narrow picture, each place is a row, and the mark is on the row below its place. */
-static void expect_return_below(const char *place)
+static void expect_commit_mark_below(const char *place)
 {
     draw_picture(38, 6);
     const char *row = strstr(shown.text, place);
@@ -33,7 +33,7 @@ static void the_mark_is_on_the_last_place_that_commit_waits_for(void **unused)
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         open_run("commits", shop, cases[i][0]);
         run_until(2500);
-        expect_return_below(cases[i][1]);
+        expect_commit_mark_below(cases[i][1]);
     }
 }
 
@@ -71,7 +71,7 @@ static void a_destroyed_host_loses_what_only_its_disk_had(void **unused)
     sweep_sizes();
     expect_text("COMMIT waiting 2 s");
     run_until(6500);
-    expect_return_below("disk");
+    expect_commit_mark_below("disk");
     expect_text("semi-sync OFF");
     expect_number("%s only here", read_metric("db.at_risk_disk"));
     run_until(7500);

@@ -18,7 +18,7 @@ static void write_experiment(const char *lines)
     assert_int_equal(fclose(file), 0);
 }
 
-static void assert_prints(const char *words)
+static void assert_output_contains(const char *words)
 {
     if (!strstr(output, words))
         fail_msg("`%s` is not in:\n%s", words, output);
@@ -53,7 +53,7 @@ static void the_json_of_a_row_has_a_script_that_gives_the_same_figures(void **st
     assert_int_equal(get_metric(table, 3, "orders.acked_lost"), 5479);
     assert_int_equal(
         sh("printf %%s '%s' | $O run -", json_string_value(json_object_get(row, "script"))), 0);
-    assert_prints("orders.acked_lost 79");
+    assert_output_contains("orders.acked_lost 79");
     json_decref(table);
 }
 
@@ -69,24 +69,25 @@ static void played_orders_have_the_facts_for_a_replay(void **state)
     (void)state;
     assert_int_equal(sh(SHIPPED "explore phantom-read database=postgres --orders | head -c 3000"),
                      0);
-    assert_prints("\"orders\":{\"database\":\"postgres\",\"isolation\":\"read-uncommitted\","
-                  "\"unique\":true,\"index\":true");
-    assert_prints("\"verb\":\"select\",\"name\":\"orders\",\"flags\":[\"count\"]");
-    assert_prints("\"data\":{\"rows\":{\"orders\":[[1,1],[2,1]]},\"keys\":{}}");
+    assert_output_contains(
+        "\"orders\":{\"database\":\"postgres\",\"isolation\":\"read-uncommitted\","
+        "\"unique\":true,\"index\":true");
+    assert_output_contains("\"verb\":\"select\",\"name\":\"orders\",\"flags\":[\"count\"]");
+    assert_output_contains("\"data\":{\"rows\":{\"orders\":[[1,1],[2,1]]},\"keys\":{}}");
     assert_int_equal(sh(SHIPPED "explore phantom-read order=BBBAAAAA --json"), 0);
-    assert_prints("\"key\":3,\"operand\":1,\"status\":\"done\"");
-    assert_prints("\"data\":{\"rows\":{\"orders\":[[1,1],[2,1],[3,1]]},\"keys\":{}}");
+    assert_output_contains("\"key\":3,\"operand\":1,\"status\":\"done\"");
+    assert_output_contains("\"data\":{\"rows\":{\"orders\":[[1,1],[2,1],[3,1]]},\"keys\":{}}");
 }
 
 static void a_wrong_argument_names_the_valid_ones(void **state)
 {
     (void)state;
     assert_int_equal(sh(SHIPPED "explore spof server=two --json 2>&1"), 2);
-    assert_prints("the settings are servers, balancers, caches");
+    assert_output_contains("the settings are servers, balancers, caches");
     assert_int_equal(sh(SHIPPED "explore spof 1@1s 1@2s 1@3s 1@4s 1@5s 1@6s 1@7s 1@8s 1@9s "
                                 "--json 2>&1"),
                      2);
-    assert_prints("at most 8");
+    assert_output_contains("at most 8");
     assert_int_equal(sh(SHIPPED "explore keep-alive --json > /dev/full 2>&1"), 2);
 }
 
@@ -94,37 +95,37 @@ static void plain_offers_the_tour_and_the_table(void **state)
 {
     (void)state;
     assert_int_equal(sh("printf '\\n\\ndisk=slow\\n' | " SHIPPED "1 --plain | tr -s ' '"), 0);
-    assert_prints("Enter: Cut the power\n");
-    assert_prints(" None 8,520 0 B\n* RDB 2,119 21.1 MB\n AOF ? ?\n");
-    assert_prints("this lesson does not offer `disk=slow` yet");
+    assert_output_contains("Enter: Cut the power\n");
+    assert_output_contains(" None 8,520 0 B\n* RDB 2,119 21.1 MB\n AOF ? ?\n");
+    assert_output_contains("this lesson does not offer `disk=slow` yet");
     assert_int_equal(sh("printf 'protocol=tls13\\nu\\n' | " SHIPPED
                         "--lang ko explore keep-alive --plain | tr -s ' '"),
                      0);
-    assert_prints("* TLS 1.3 300 ms 5\n");
+    assert_output_contains("* TLS 1.3 300 ms 5\n");
 }
 
 static void plain_plays_the_stepper_and_names_an_impossible_move(void **state)
 {
     (void)state;
     assert_int_equal(sh("printf '\\naaabbbb\\nab\\n' | " SHIPPED "19 --plain | tr -s ' '"), 0);
-    assert_prints("h: Hint\n");
-    assert_prints("(waits for A)\n");
-    assert_prints("move 7 of the order AAABBBB is not possible");
-    assert_prints("lost update");
-    assert_prints(" 30 20 0\n");
+    assert_output_contains("h: Hint\n");
+    assert_output_contains("(waits for A)\n");
+    assert_output_contains("move 7 of the order AAABBBB is not possible");
+    assert_output_contains("lost update");
+    assert_output_contains(" 30 20 0\n");
     assert_int_equal(
         sh("printf 'code=share\\np\\n' | " SHIPPED "--lang ko explore coupons --plain | tr -s ' '"),
         0);
-    assert_prints("* FOR SHARE 34 0 24\n");
-    assert_prints("데드락으로");
+    assert_output_contains("* FOR SHARE 34 0 24\n");
+    assert_output_contains("데드락으로");
 }
 
 static void plain_asks_with_the_facts_and_the_code_of_the_question(void **state)
 {
     (void)state;
     assert_int_equal(sh("printf ']\\na\\n\\n\\na\\n\\n\\n' | " SHIPPED "19 --plain"), 0);
-    assert_prints("route issue\n    lock coupon\n    begin\n");
-    assert_prints("@Transactional\nsynchronized issue() {\n");
+    assert_output_contains("route issue\n    lock coupon\n    begin\n");
+    assert_output_contains("@Transactional\nsynchronized issue() {\n");
     /* The brief describes only the last question, so it must not come before the first. */
     assert_true(strstr(output, "on one server") > strstr(output, "one-connection pool"));
 }
@@ -182,8 +183,8 @@ static void check_runs_each_value_with_each_fault(void **state)
     write_experiment(CONTROL "control d \"D\"\nvalue a \"A\"\nvalue b \"B\" machine spare\n"
                              "action m \"More\" machine spare\n" MEASURE);
     assert_int_not_equal(sh("$O check $T/e.lab 2>&1"), 0);
-    assert_prints("e.lab:10:");
-    assert_prints("(d=b m@5s)");
+    assert_output_contains("e.lab:10:");
+    assert_output_contains("(d=b m@5s)");
 }
 
 static void outage_run_ignores_the_lines_of_an_experiment(void **state)
@@ -196,7 +197,8 @@ static void outage_run_ignores_the_lines_of_an_experiment(void **state)
 
 static void the_experiment_in_the_manual_has_15_lines_and_passes_the_check(void **state)
 {
-    static const char *const pages[] = {"docs/contributing/lessons.md", "docs/contributing/lessons.ko.md"};
+    static const char *const pages[] = {"docs/contributing/lessons.md",
+                                        "docs/contributing/lessons.ko.md"};
     (void)state;
     for (size_t i = 0; i < sizeof pages / sizeof *pages; i++) {
         assert_int_equal(sh("sed -n '/^world \"Worker threads\"/,/^```/p' %s | sed '$d' > $T/e.lab "

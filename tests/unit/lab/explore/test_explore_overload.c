@@ -3,7 +3,8 @@
 #include "tests/unit/fixtures/explore_fixture.h"
 
 /* `change` and `fault` may be NULL. */
-static struct lab *open_with(const char *name, const char *change, const char *fault)
+static struct lab *run_experiment_with_change_and_fault(const char *name, const char *change,
+                                                        const char *fault)
 {
     const char *words[] = {change, fault};
     struct explore_request request = {
@@ -17,11 +18,11 @@ static struct lab *open_with(const char *name, const char *change, const char *f
 static void redis_is_drawn_only_if_the_shop_uses_it(void **state)
 {
     (void)state;
-    struct lab *lab = open_with("cache-dies", "hits=none", NULL);
+    struct lab *lab = run_experiment_with_change_and_fault("cache-dies", "hits=none", NULL);
     assert_shows(lab, "every request");
     assert_hides(lab, "hit rate");
     close_lab(lab);
-    lab = open_with("cache-dies", "hits=80", NULL);
+    lab = run_experiment_with_change_and_fault("cache-dies", "hits=80", NULL);
     assert_shows(lab, "hit rate");
     assert_hides(lab, "every request");
     close_lab(lab);
@@ -30,15 +31,15 @@ static void redis_is_drawn_only_if_the_shop_uses_it(void **state)
 static void the_pool_shows_the_api_that_its_server_calls(void **state)
 {
     (void)state;
-    struct lab *lab = open_with("ten-connections", NULL, NULL);
+    struct lab *lab = run_experiment_with_change_and_fault("ten-connections", NULL, NULL);
     assert_shows(lab, "1 of 10 in use");
     assert_hides(lab, "200 ms");
     close_lab(lab);
-    lab = open_with("ten-connections", "call=before", NULL);
+    lab = run_experiment_with_change_and_fault("ten-connections", "call=before", NULL);
     assert_shows(lab, "20 calls");
     assert_shows(lab, "1 of 10 in use");
     close_lab(lab);
-    lab = open_with("ten-connections", "call=after", NULL);
+    lab = run_experiment_with_change_and_fault("ten-connections", "call=after", NULL);
     assert_shows(lab, "10 of 10 in use");
     close_lab(lab);
 }
@@ -46,7 +47,7 @@ static void the_pool_shows_the_api_that_its_server_calls(void **state)
 static void errors_are_not_shown_as_abandoned_requests(void **state)
 {
     (void)state;
-    struct lab *lab = open_with("retry-storm", "retries=2", "d@5s");
+    struct lab *lab = run_experiment_with_change_and_fault("retry-storm", "retries=2", "d@5s");
     assert_shows(lab, "+ 50 retries/s");
     assert_shows(lab, "75 errors/s");
     assert_shows(lab, "25 failed/s");

@@ -151,7 +151,7 @@ static void assert_picture_equals_row(const struct explore *explore)
     seen.pictures++;
 }
 
-static void check_screen(struct lab *lab)
+static void assert_screen_matches_plain_runs(struct lab *lab)
 {
     const struct explore *explore = explore_of(&lab->model);
     const struct explore_position *position = &explore->position;
@@ -185,7 +185,7 @@ static void pass_random_time(struct lab *lab, struct dice *dice)
     }
 }
 
-static void take_random_step(struct lab *lab, struct dice *dice)
+static void perform_random_action(struct lab *lab, struct dice *dice)
 {
     static const enum key_code codes[] = {KEY_CODE_ENTER, KEY_CODE_DOWN,  KEY_CODE_DOWN,
                                           KEY_CODE_UP,    KEY_CODE_RIGHT, KEY_CODE_LEFT};
@@ -224,10 +224,10 @@ static void every_row_equals_a_plain_run(void **state)
             press(lab, KEY_CODE_DOWN);
         }
         for (int step = 0; step < STEPS; step++) {
-            take_random_step(lab, &dice);
-            check_screen(lab);
+            perform_random_action(lab, &dice);
+            assert_screen_matches_plain_runs(lab);
             pass_random_time(lab, &dice);
-            check_screen(lab);
+            assert_screen_matches_plain_runs(lab);
         }
         close_lab(lab);
     }

@@ -28,7 +28,7 @@ static int count_words(struct lab *lab)
     return count;
 }
 
-static void assert_screen(struct lab *lab, bool holds, const char *what)
+static void assert_or_print_screen(struct lab *lab, bool holds, const char *what)
 {
     for (int row = 0; !holds && row < lab->canvas.rows; row++)
         print_message("|%s\n", page_row(lab, row));
@@ -49,39 +49,40 @@ static void assert_texts_are_whole(struct lab *lab)
         char line[2048];
         canvas_row(&lab->canvas, row, line, sizeof line);
         const char *dots = strstr(line, "..");
-        assert_screen(lab, !dots || dots[2] == '.', "A label is shortened.");
+        assert_or_print_screen(lab, !dots || dots[2] == '.', "A label is shortened.");
     }
 }
 
-static void check_size(struct lab *lab, int columns, int rows)
+static void assert_screen_fits_size(struct lab *lab, int columns, int rows)
 {
     page_resize(lab, columns, rows);
     page_assert_nothing_cut(lab);
     assert_texts_are_whole(lab);
 }
 
-static void check_all_sizes(struct lab *lab)
+static void assert_screen_fits_all_sizes(struct lab *lab)
 {
     for (int language = 0; language < LANGUAGES; language++) {
         lab->model.language = (enum language)language;
-        check_size(lab, PHONE_COLUMNS, PHONE_ROWS);
-        check_size(lab, COLUMNS_NEEDED, ROWS_NEEDED);
-        check_size(lab, CANVAS_LARGE_COLUMNS, CANVAS_LARGE_ROWS);
-        check_size(lab, 40 + (int)draw(&dice, 40), 28 + (int)draw(&dice, 25));
-        check_size(lab, 80 + (int)draw(&dice, 130), 23 + (int)draw(&dice, 40));
-        check_size(lab, 120, 40);
+        assert_screen_fits_size(lab, PHONE_COLUMNS, PHONE_ROWS);
+        assert_screen_fits_size(lab, COLUMNS_NEEDED, ROWS_NEEDED);
+        assert_screen_fits_size(lab, CANVAS_LARGE_COLUMNS, CANVAS_LARGE_ROWS);
+        assert_screen_fits_size(lab, 40 + (int)draw(&dice, 40), 28 + (int)draw(&dice, 25));
+        assert_screen_fits_size(lab, 80 + (int)draw(&dice, 130), 23 + (int)draw(&dice, 40));
+        assert_screen_fits_size(lab, 120, 40);
         most_words = ui_max(most_words, count_words(lab));
         int max_words = MAX_WORDS + (explore_of(&lab->model)->stepper ? CODE_WORDS : 0);
-        assert_screen(lab, count_words(lab) <= max_words, "The screen has too many words.");
+        assert_or_print_screen(lab, count_words(lab) <= max_words,
+                               "The screen has too many words.");
     }
 }
 
-static void check_run(struct lab *lab)
+static void assert_screen_fits_during_and_after_run(struct lab *lab)
 {
     page_wait(lab, 300 * MS_NS);
-    check_all_sizes(lab);
+    assert_screen_fits_all_sizes(lab);
     wait_for_result(lab);
-    check_all_sizes(lab);
+    assert_screen_fits_all_sizes(lab);
 }
 
 static void every_stop_of_every_tour_fits(void **state)
@@ -95,7 +96,7 @@ static void every_stop_of_every_tour_fits(void **state)
         page_open_lesson(lab, number);
         for (; explore_is_shown(&lab->model); go_on_in_tour(lab)) {
             stops = explore_of(&lab->model)->position.stop + 1;
-            check_run(lab);
+            assert_screen_fits_during_and_after_run(lab);
         }
         assert_in_range(stops, 2, EXPERIMENT_STOPS);
         assert_int_equal(flow_of(&lab->model)->step, STEP_PREDICT);
@@ -108,7 +109,7 @@ static void every_stop_of_every_tour_fits(void **state)
 static void check_screens_behind_main_button(struct lab *lab)
 {
     const struct explore *explore = explore_of(&lab->model);
-    check_run(lab);
+    assert_screen_fits_during_and_after_run(lab);
     for (bool is_last = false; !is_last;) {
         struct explore_step step = explore_get_next_step(explore);
         int tab = explore->position.tab;
@@ -118,7 +119,7 @@ static void check_screens_behind_main_button(struct lab *lab)
         is_last = step.kind == EXPLORE_REPLAY || (step.kind == EXPLORE_NEXT_VALUE &&
                                                   step.index < explore->position.plan.values[tab]);
         press(lab, step.kind == EXPLORE_NEXT_TAB ? KEY_CODE_RIGHT : KEY_CODE_ENTER);
-        check_run(lab);
+        assert_screen_fits_during_and_after_run(lab);
     }
 }
 
@@ -127,7 +128,7 @@ static void check_stepper_screens(struct lab *lab)
 {
     const struct explore *explore = explore_of(&lab->model);
     for (bool is_last = false; !is_last; press(lab, KEY_CODE_ENTER)) {
-        check_run(lab);
+        assert_screen_fits_during_and_after_run(lab);
         const struct stepper_step step = stepper_get_next_step(explore);
         is_last = step.kind == STEPPER_NEXT_ROW
                       ? step.index < stepper_get_selected_row(explore)

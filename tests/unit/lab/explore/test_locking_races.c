@@ -20,7 +20,8 @@ static void choose_value(struct experiment_plan *plan, const struct experiment *
     fail_msg("%s has no value %s.", control_name, value_name);
 }
 
-static void assert_rows(const char *name, const struct expected_row *rows, size_t count)
+static void assert_order_counts_of_rows(const char *name, const struct expected_row *rows,
+                                        size_t count)
 {
     struct lab *lab = open_experiment(name, LANGUAGE_EN, 120, 40);
     const struct experiment *experiment = explore_of(&lab->model)->experiment;
@@ -49,7 +50,7 @@ static void a_java_lock_must_cover_the_commit_and_every_server(void **state)
                                                {"outside", "servers", "two", 504, 280},
                                                {"row", "servers", "two", 10, 0},
                                                {"atomic", "servers", "two", 8, 0}};
-    assert_rows("coupons", rows, sizeof rows / sizeof *rows);
+    assert_order_counts_of_rows("coupons", rows, sizeof rows / sizeof *rows);
 }
 
 static void only_the_database_stops_a_holder_that_lost_its_lock(void **state)
@@ -59,7 +60,7 @@ static void only_the_database_stops_a_holder_that_lost_its_lock(void **state)
         {"redis", "fault", "crash", 17, 0},     {"redis", "fault", "pause", 118, 48},
         {"redis", "fault", "failover", 94, 42}, {"version", "fault", "pause", 428, 0},
         {"atomic", "fault", "pause", 34, 0},    {"atomic", "fault", "failover", 27, 0}};
-    assert_rows("redis-lock", rows, sizeof rows / sizeof *rows);
+    assert_order_counts_of_rows("redis-lock", rows, sizeof rows / sizeof *rows);
 }
 
 static void only_a_key_at_the_card_company_survives_a_crash(void **state)
@@ -70,7 +71,7 @@ static void only_a_key_at_the_card_company_survives_a_crash(void **state)
                                                {"lock", "fault", "crash", 11, 1},
                                                {"unique", "fault", "crash", 25, 1},
                                                {"passed", "fault", "crash", 6, 0}};
-    assert_rows("idempotency", rows, sizeof rows / sizeof *rows);
+    assert_order_counts_of_rows("idempotency", rows, sizeof rows / sizeof *rows);
 }
 
 int main(void)

@@ -8,7 +8,8 @@
     "route b \"begin; update t 2 = value - 1; update t 1 = value + 1; commit\"\n" TWO_REQUESTS     \
     "invariant t.sum == 200\n"
 
-static void assert_counts_of(const char *text, uint32_t orders, uint32_t broken, uint32_t deadlocks)
+static void assert_order_counts(const char *text, uint32_t orders, uint32_t broken,
+                                uint32_t deadlocks)
 {
     struct race_file *file = open_race_file(text);
     const struct order_counts counts = count_all_orders(file, ORDER_SEARCH_LIMIT);
@@ -22,14 +23,14 @@ static void assert_counts_of(const char *text, uint32_t orders, uint32_t broken,
 static void orders_that_differ_only_in_a_wait_count_once(void **state)
 {
     (void)state;
-    assert_counts_of(RACE_WORLD("mysql") "route a " READ_THEN_WRITE
-                                         "route b " READ_THEN_WRITE TWO_REQUESTS NO_LOST_UPDATE,
-                     30, 20, 0);
+    assert_order_counts(RACE_WORLD("mysql") "route a " READ_THEN_WRITE
+                                            "route b " READ_THEN_WRITE TWO_REQUESTS NO_LOST_UPDATE,
+                        30, 20, 0);
     /* Without any lock, three lines and two lines have 5!/(3! 2!) orders. */
-    assert_counts_of(RACE_WORLD("mysql") "route a \"incr redis x; incr redis x; incr redis x\"\n"
-                                         "route b \"incr redis y; incr redis y\"\n" TWO_REQUESTS
-                                         "invariant redis.keys == 2\n",
-                     10, 0, 0);
+    assert_order_counts(RACE_WORLD("mysql") "route a \"incr redis x; incr redis x; incr redis x\"\n"
+                                            "route b \"incr redis y; incr redis y\"\n" TWO_REQUESTS
+                                            "invariant redis.keys == 2\n",
+                        10, 0, 0);
 }
 
 static void a_line_that_waits_ends_when_the_lock_is_released(void **state)
@@ -88,14 +89,14 @@ static void a_deadlock_is_an_outcome_of_its_own(void **state)
 static void each_iteration_and_each_remote_handler_is_a_move(void **state)
 {
     (void)state;
-    assert_counts_of(
+    assert_order_counts(
         RACE_WORLD("mysql") "route a \"keys = select t limit 2; for k in keys incr redis n:k\"\n"
                             "route b \"incr redis y\"\n" TWO_REQUESTS "invariant redis.keys == 3\n",
         4, 0, 0);
-    assert_counts_of(RACE_WORLD("mysql") "route a \"insert t 1 catch duplicate-key incr redis x\"\n"
-                                         "route b \"incr redis y\"\n" TWO_REQUESTS
-                                         "invariant redis.keys == 2\n",
-                     3, 0, 0);
+    assert_order_counts(
+        RACE_WORLD("mysql") "route a \"insert t 1 catch duplicate-key incr redis x\"\n"
+                            "route b \"incr redis y\"\n" TWO_REQUESTS "invariant redis.keys == 2\n",
+        3, 0, 0);
 }
 
 static void a_retry_follows_its_first_attempt_and_has_its_id(void **state)
@@ -152,7 +153,7 @@ static void a_request_waits_for_a_thread_or_a_connection(void **state)
                     RACE_WORLD("mysql") "%sroute a " READ_THEN_WRITE
                                         "route b " READ_THEN_WRITE TWO_REQUESTS NO_LOST_UPDATE,
                     limits[i]);
-        assert_counts_of(text, 2, 0, 0);
+        assert_order_counts(text, 2, 0, 0);
     }
 }
 

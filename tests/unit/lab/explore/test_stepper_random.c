@@ -94,8 +94,8 @@ static void assert_same_result(struct lab *lab, const struct found_order *found)
 }
 
 /* The keys include impossible moves and undo, which must leave no trace. */
-static void walk_by_keys(struct lab *lab, struct dice *dice, const struct found_order *found,
-                         unsigned count)
+static void play_random_order_with_keys(struct lab *lab, struct dice *dice,
+                                        const struct found_order *found, unsigned count)
 {
     const struct race_run *run = &explore_of(&lab->model)->stepper->run;
     unsigned index = 0;
@@ -148,7 +148,7 @@ static void the_search_and_the_keys_agree(void **state)
             assert_same_result(lab, &found[i]);
         }
         for (int i = 0; i < WALKS_PER_WORLD; i++)
-            walk_by_keys(lab, &dice, found, count);
+            play_random_order_with_keys(lab, &dice, found, count);
         assert_table_counts(lab, found, count);
         page_assert_nothing_cut(lab);
         close_lab(lab);

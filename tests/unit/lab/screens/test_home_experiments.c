@@ -22,7 +22,7 @@ static const struct explore *get_preview(struct lab *lab)
     return explore_of(preview_of(&lab->model)->model);
 }
 
-static void assert_open_on_its_own(struct lab *lab, const char *name)
+static void assert_experiment_is_open_without_lesson(struct lab *lab, const char *name)
 {
     assert_string_equal(lab->model.screen->name, "experiment");
     assert_string_equal(explore_of(&lab->model)->experiment->name, name);
@@ -132,7 +132,7 @@ static void keys_select_and_open_each_experiment_in_both_views(void **state)
             page_wait(lab, FRAME_NS);
             assert_shows(lab, "Enter  Open the experiment");
             press(lab, KEY_CODE_ENTER);
-            assert_open_on_its_own(lab, names[i]);
+            assert_experiment_is_open_without_lesson(lab, names[i]);
             press(lab, KEY_CODE_ESCAPE);
             press(lab, KEY_CODE_DOWN);
         }
@@ -165,7 +165,7 @@ static void one_click_opens_an_experiment_or_a_lesson(void **state)
     struct lab *lab = open_lab(LANGUAGE_KO);
     for (int i = 0; i < EXPERIMENTS; i++) {
         page_click_on(lab, get_title(lab, i));
-        assert_open_on_its_own(lab, names[i]);
+        assert_experiment_is_open_without_lesson(lab, names[i]);
         press(lab, KEY_CODE_ESCAPE);
     }
     page_click_on(lab, home_of(&lab->model)->lessons[1]->text[LANGUAGE_KO].title);
@@ -190,7 +190,7 @@ static void a_phone_reaches_every_row_by_taps(void **state)
             while (find_target(lab, spot_row(row - get_selected_row(lab))) < 0)
                 tap(lab, spot_key("PgUp"));
         tap(lab, spot_row(-get_selected_row(lab)));
-        assert_open_on_its_own(lab, names[0]);
+        assert_experiment_is_open_without_lesson(lab, names[0]);
         tap(lab, spot_key("Esc"));
         home_of(&lab->model)->cursor = i % 4 < 2 ? HOME_FIRST_EXPERIMENT : 0;
         page_assert_nothing_cut(lab);
@@ -271,7 +271,7 @@ static void search_finds_and_opens_each_experiment(void **state)
             press(lab, KEY_CODE_DOWN);
         }
         page_click_on(lab, "Open the experiment");
-        assert_open_on_its_own(lab, names[i % EXPERIMENTS]);
+        assert_experiment_is_open_without_lesson(lab, names[i % EXPERIMENTS]);
         press(lab, KEY_CODE_ESCAPE);
     }
     close_lab(lab);
@@ -286,7 +286,7 @@ static const char *run_shell(const char *line)
     return output;
 }
 
-static void assert_prints(const char *line, const char *words)
+static void assert_command_prints(const char *line, const char *words)
 {
     const char *output = run_shell(line);
     if (!strstr(output, words))
@@ -296,23 +296,27 @@ static void assert_prints(const char *line, const char *words)
 static void plain_home_opens_an_experiment_by_name(void **state)
 {
     (void)state;
-    assert_prints("outage --plain --lang en </dev/null",
-                  "spof  Experiment: Single points of failure\n1  ");
-    assert_prints("outage --plain --lang ko </dev/null", "persistence  실험: Redis 영속화\n");
-    assert_prints("echo '?' | outage --plain --lang en", "open the experiment with this name");
-    assert_prints("printf 'spof\\ny\\n' | outage --plain --lang en", "#explore=spof");
+    assert_command_prints("outage --plain --lang en </dev/null",
+                          "spof  Experiment: Single points of failure\n1  ");
+    assert_command_prints("outage --plain --lang ko </dev/null",
+                          "persistence  실험: Redis 영속화\n");
+    assert_command_prints("echo '?' | outage --plain --lang en",
+                          "open the experiment with this name");
+    assert_command_prints("printf 'spof\\ny\\n' | outage --plain --lang en", "#explore=spof");
 }
 
 static void the_list_starts_with_the_experiments(void **state)
 {
     (void)state;
-    assert_prints("outage list --lang en | head -1",
-                  "explore   persistence          Redis persistence\n");
-    assert_prints("outage list --lang ko | sed -n 5,6p",
-                  "실험      spof                 단일 장애 지점(SPOF)\n실험      dirty-read ");
-    assert_prints("outage list --lang ko | sed -n 10,11p",
-                  "실험      write-skew           쓰기 스큐\n강의 ");
-    assert_prints("outage explore --lang en", "\nnon-repeatable-read  Non-repeatable read\n");
+    assert_command_prints("outage list --lang en | head -1",
+                          "explore   persistence          Redis persistence\n");
+    assert_command_prints(
+        "outage list --lang ko | sed -n 5,6p",
+        "실험      spof                 단일 장애 지점(SPOF)\n실험      dirty-read ");
+    assert_command_prints("outage list --lang ko | sed -n 10,11p",
+                          "실험      write-skew           쓰기 스큐\n강의 ");
+    assert_command_prints("outage explore --lang en",
+                          "\nnon-repeatable-read  Non-repeatable read\n");
 }
 
 #define COMPLETE(words)                                                                            \
@@ -322,8 +326,8 @@ static void the_list_starts_with_the_experiments(void **state)
 static void bash_completes_experiments_only_after_explore(void **state)
 {
     (void)state;
-    assert_prints(COMPLETE("outage explore \"\""),
-                  "persistence replication keep-alive websocket spof");
+    assert_command_prints(COMPLETE("outage explore \"\""),
+                          "persistence replication keep-alive websocket spof");
     assert_string_equal(run_shell(COMPLETE("outage explore pers")), "persistence\n");
     assert_null(strstr(run_shell(COMPLETE("outage run pers")), "persistence"));
     assert_string_equal(run_shell(COMPLETE("outage run plu")), "plug\n");

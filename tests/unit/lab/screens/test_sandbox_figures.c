@@ -36,7 +36,7 @@ static struct lab *open_script(const char *script)
     return lab;
 }
 
-static int take_results(struct lab *lab, struct fault_result results[2])
+static int collect_fault_results(struct lab *lab, struct fault_result results[2])
 {
     const struct model *model = &lab->model;
     return fault_results_take(results, &model->look, 0, model->news, model->news_count);
@@ -53,7 +53,7 @@ static void each_fault_has_its_own_result(void **state)
     int64_t first_failed = lab->model.look.status.values[STATUS_FAILURES];
     int64_t keys = look_number(&lab->model.look, look_part(&lab->model.look, "cache"), "keys");
     run_commands(lab, "power-cut r1;run 2s;power-on r1;run 20s");
-    assert_int_equal(take_results(lab, results), 2);
+    assert_int_equal(collect_fault_results(lab, results), 2);
     assert_int_equal(results[0].lost, keys);
     assert_int_equal(results[1].failed, first_failed);
     assert_int_equal(results[0].failed,
@@ -117,7 +117,7 @@ static void a_loss_that_shows_after_recovery_belongs_to_its_fault(void **state)
     run_commands(lab, "run 3s;cut r1 r2;run 70s");
     assert_shows(lab, "This partition lost no writes so far.");
     run_commands(lab, "tell copy REPLICAOF NO ONE;heal all;set cache replicaof=copy;run 20s");
-    assert_int_equal(take_results(lab, results), 1);
+    assert_int_equal(collect_fault_results(lab, results), 1);
     assert_true(results[0].lost >= 6990);
     assert_int_equal(results[0].lost, lab->model.look.status.values[STATUS_LOST]);
     close_lab(lab);

@@ -7,7 +7,7 @@
 #include "lab/screens/explore/screen.h"
 #include "lab/screens/sandbox/screen.h"
 
-static struct lab *open_by_name(const char *name)
+static struct lab *open_system_by_name(const char *name)
 {
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
     lab->model.slices = true;
@@ -15,7 +15,7 @@ static struct lab *open_by_name(const char *name)
     return lab;
 }
 
-static void finish_work(struct lab *lab)
+static void finish_background_work(struct lab *lab)
 {
     while (update_work(&lab->model))
         ;
@@ -24,13 +24,13 @@ static void finish_work(struct lab *lab)
 static void run_command(struct lab *lab, const char *line)
 {
     assert_true(model_command(&lab->model, line));
-    finish_work(lab);
+    finish_background_work(lab);
 }
 
 static void a_system_runs_when_it_opens_except_in_plain(void **state)
 {
     (void)state;
-    struct lab *lab = open_by_name("two-web");
+    struct lab *lab = open_system_by_name("two-web");
     assert_true(lab->model.drive.playing);
     lab->model.slices = false;
     assert_true(open_word(&lab->model, "one-redis"));
@@ -41,7 +41,7 @@ static void a_system_runs_when_it_opens_except_in_plain(void **state)
 static void the_redis_box_shows_its_persistence(void **state)
 {
     (void)state;
-    struct lab *lab = open_by_name("one-redis");
+    struct lab *lab = open_system_by_name("one-redis");
     assert_shows(lab, "  RDB  ");
     run_command(lab, "set cache save=\"\"");
     assert_shows(lab, "no persistence");
@@ -53,7 +53,7 @@ static void the_redis_box_shows_its_persistence(void **state)
 static void a_failover_moves_the_role_and_names_the_dead_target(void **state)
 {
     (void)state;
-    struct lab *lab = open_by_name("redis-sentinel");
+    struct lab *lab = open_system_by_name("redis-sentinel");
     run_command(lab, "run 6s");
     assert_hides(lab, "3 Sentinels");
     assert_int_equal(page_find(lab, "master, AOF").row, page_find(lab, " red ─").row + 2);
@@ -67,12 +67,12 @@ static void a_failover_moves_the_role_and_names_the_dead_target(void **state)
 static void spof_marks_follow_an_edit_but_not_a_fault(void **state)
 {
     (void)state;
-    struct lab *lab = open_by_name("two-web");
+    struct lab *lab = open_system_by_name("two-web");
     run_command(lab, "set users rate=20/s");
     type(lab, "!");
     assert_true(lab->model.drive.playing);
     assert_false(spof_marks_include(&lab->model, "lb"));
-    finish_work(lab);
+    finish_background_work(lab);
     assert_shows(lab, "(SPOF): lb");
     assert_shows(lab, "│  SPOF");
     run_command(lab, "kill web-2");
@@ -91,9 +91,9 @@ static void an_experiment_keeps_its_picture_until_a_component_is_added(void **st
     lab->model.slices = true;
     assert_true(
         explore_request_open(&lab->model, &(struct explore_request){.name = "persistence"}));
-    finish_work(lab);
+    finish_background_work(lab);
     type(lab, "s");
-    finish_work(lab);
+    finish_background_work(lab);
     assert_true(lab->model.drive.playing);
     assert_shows(lab, "d diagram");
     type(lab, "d");

@@ -93,8 +93,8 @@ static struct world *build_world(struct stream *stream, const struct store_type 
 
 /* Counts the writes of `owner` that were evicted or deleted before, and that are back afterwards.
  */
-static int64_t count_resurrected(const struct world *before, const struct world *after,
-                                 const char *owner)
+static int64_t count_resurrected_writes(const struct world *before, const struct world *after,
+                                        const char *owner)
 {
     int64_t count = 0;
     for (uint64_t write = 1; write <= before->writes; write++) {
@@ -108,7 +108,7 @@ static int64_t count_resurrected(const struct world *before, const struct world 
 }
 
 /* Returns the loss, which a copy of the world confirms by a restart without any traffic. */
-static int64_t check_against_restart(struct world *world, struct world *copy, unsigned history)
+static int64_t check_loss_against_restart(struct world *world, struct world *copy, unsigned history)
 {
     static const char *const owners[] = {"orders", "carts", "world"};
     char before[4096] = "";
@@ -134,14 +134,14 @@ static int64_t check_against_restart(struct world *world, struct world *copy, un
     assert_int_equal(ledger_of_all(copy).unreachable, 0);
     for (size_t i = 0; i < COUNT(owners); i++) {
         snprintf(name, sizeof name, "%s.acked_lost", owners[i]);
-        if (plain_metric(copy, name) != lost[i] - count_resurrected(world, copy, owners[i]))
+        if (plain_metric(copy, name) != lost[i] - count_resurrected_writes(world, copy, owners[i]))
             fail_msg("history %u: %s is %" PRId64 ", but the report said:\n%s", history, name,
                      plain_metric(copy, name), before);
     }
     return lost[COUNT(owners) - 1];
 }
 
-static void check_histories(const struct store_type *type)
+static void check_random_fault_histories(const struct store_type *type)
 {
     static const char *const faults[] = {"kill db", "power-cut a", "destroy a", NULL};
     struct world *copy = plain_open();
@@ -156,7 +156,7 @@ static void check_histories(const struct store_type *type)
             for (uint64_t left = 1 + stream_below(&stream, 2); left != 0; left--) {
                 run_command(world, pick_line(&stream, faults), false);
                 run_more_ms(world, stream_below(&stream, 500));
-                with_loss += check_against_restart(world, copy, history) != 0;
+                with_loss += check_loss_against_restart(world, copy, history) != 0;
             }
             run_command(world, "power-on a", false);
             run_command(world, "start db", false);
@@ -171,25 +171,27 @@ static void check_histories(const struct store_type *type)
 static void the_restart_of_redis_confirms_the_loss(void **state)
 {
     (void)state;
-    check_histories(&(struct store_type){redis_settings, redis_loads, redis_events, false});
+    check_random_fault_histories(
+        &(struct store_type){redis_settings, redis_loads, redis_events, false});
 }
 
 static void the_restart_of_a_database_confirms_the_loss(void **state)
 {
     (void)state;
-    check_histories(&(struct store_type){sql_settings, sql_loads, pauses, false});
+    check_random_fault_histories(&(struct store_type){sql_settings, sql_loads, pauses, false});
 }
 
 static void the_restart_of_rabbitmq_confirms_the_loss(void **state)
 {
     (void)state;
-    check_histories(&(struct store_type){rabbitmq_settings, rabbitmq_loads, pauses, true});
+    check_random_fault_histories(
+        &(struct store_type){rabbitmq_settings, rabbitmq_loads, pauses, true});
 }
 
 static void the_restart_of_kafka_confirms_the_loss(void **state)
 {
     (void)state;
-    check_histories(&(struct store_type){kafka_settings, kafka_loads, pauses, true});
+    check_random_fault_histories(&(struct store_type){kafka_settings, kafka_loads, pauses, true});
 }
 
 int main(int argc, char **argv)

@@ -15,7 +15,7 @@ static void add_worker(struct world *world, const struct setup *setup, const cha
     plain_say(world, line);
 }
 
-static struct world *world_with_worker(const struct setup *setup, const char *settings)
+static struct world *create_world_with_worker(const struct setup *setup, const char *settings)
 {
     struct world *world = plain_open();
     char line[100];
@@ -31,7 +31,7 @@ static struct world *world_with_worker(const struct setup *setup, const char *se
     return world;
 }
 
-static void publish_and_run(struct world *world, unsigned count)
+static void publish_messages_and_run(struct world *world, unsigned count)
 {
     char line[120];
     snprintf(line, sizeof line,
@@ -59,8 +59,8 @@ static void prefetch_limits_each_consumer(void **unused)
     (void)unused;
     for (const struct setup *setup = setups; setup < setups + SETUPS; setup++)
         for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-            struct world *world = world_with_worker(setup, cases[i].settings);
-            publish_and_run(world, 100);
+            struct world *world = create_world_with_worker(setup, cases[i].settings);
+            publish_messages_and_run(world, 100);
             same(world, "mail.busy", cases[i].busy);
             same(world, "mq.unacked", cases[i].unacked);
             plain_close(world);
@@ -80,8 +80,8 @@ static void messages_wait_behind_their_own_consumer(void **unused)
     (void)unused;
     for (const struct setup *setup = setups; setup < setups + SETUPS; setup++)
         for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-            struct world *world = world_with_worker(setup, cases[i].settings);
-            publish_and_run(world, 41);
+            struct world *world = create_world_with_worker(setup, cases[i].settings);
+            publish_messages_and_run(world, 41);
             same(world, "mq.ready", 0);
             same(world, "mail.done", 40 - cases[i].waiting);
             run_more_ms(world, 60000);
@@ -94,10 +94,10 @@ static void the_round_robin_counts_consumers(void **unused)
 {
     (void)unused;
     for (const struct setup *setup = setups; setup < setups + SETUPS; setup++) {
-        struct world *world = world_with_worker(setup, "work=1ms concurrency=3");
+        struct world *world = create_world_with_worker(setup, "work=1ms concurrency=3");
         add_worker(world, setup, "single", "work=1ms threads=8");
         add_worker(world, setup, "pair", "work=1ms concurrency=2");
-        publish_and_run(world, 120);
+        publish_messages_and_run(world, 120);
         same(world, "mail.done", 60);
         same(world, "single.done", 20);
         same(world, "pair.done", 40);
@@ -109,8 +109,8 @@ static void a_crash_returns_the_messages_of_all_consumers(void **unused)
 {
     (void)unused;
     for (const struct setup *setup = setups; setup < setups + SETUPS; setup++) {
-        struct world *world = world_with_worker(setup, "work=1h concurrency=3 prefetch=4");
-        publish_and_run(world, 50);
+        struct world *world = create_world_with_worker(setup, "work=1h concurrency=3 prefetch=4");
+        publish_messages_and_run(world, 50);
         plain_say(world, "kill mail");
         run_more_ms(world, 1000);
         same(world, "mq.ready", 50);

@@ -9,7 +9,8 @@ static const struct fault faults[] = {
     {"stop mq", "start mq"},   {"kill mq", "start mq"},      {"power-cut mq-1", "power-on mq-1"},
     {"pause mq", "resume mq"}, {"isolate mq-1", "heal all"}, {"pause mail", "resume mail"}};
 
-static struct world *world_with_broker(unsigned seed, const char *broker, const char *settings)
+static struct world *create_world_with_broker(unsigned seed, const char *broker,
+                                              const char *settings)
 {
     struct world *world = plain_open();
     char line[200];
@@ -26,8 +27,8 @@ static struct world *world_with_broker(unsigned seed, const char *broker, const 
 }
 
 /* Messages that are sent after the repair must be processed within a minute. */
-static void assert_recovers(struct world *world, const struct fault *fault, uint64_t at_ms,
-                            const char *client)
+static void assert_worker_recovers(struct world *world, const struct fault *fault, uint64_t at_ms,
+                                   const char *client)
 {
     plain_run_ms(world, at_ms);
     plain_say(world, fault->inject);
@@ -54,9 +55,10 @@ static void a_kafka_consumer_resumes(void **unused)
     for (size_t i = 0; i < sizeof faults / sizeof *faults; i++)
         for (size_t window = 0; window < sizeof windows_ms / sizeof *windows_ms; window++)
             for (unsigned step = 0; step < 12; step++)
-                assert_recovers(world_with_broker(1 + step, "kafka", settings[step % 3]),
-                                &faults[i], windows_ms[window] + 25 * step,
-                                "add client orders on app-1 to=mq rate=10/s count=5");
+                assert_worker_recovers(
+                    create_world_with_broker(1 + step, "kafka", settings[step % 3]), &faults[i],
+                    windows_ms[window] + 25 * step,
+                    "add client orders on app-1 to=mq rate=10/s count=5");
 }
 
 /* While the broker syncs its records, it refuses the OffsetFetch and reports no coordinator. */
@@ -64,7 +66,8 @@ static void a_coordinator_that_resigns_after_the_assignment_is_asked_again(void 
 {
     (void)unused;
     for (unsigned step = 0; step < 12; step++) {
-        struct world *world = world_with_broker(1 + step, "kafka", "auto-offset-reset=earliest");
+        struct world *world =
+            create_world_with_broker(1 + step, "kafka", "auto-offset-reset=earliest");
         plain_say(world, "network latency=0.5ms");
         plain_say(world, "add client orders on app-1 to=mq rate=20/s count=30");
         plain_run_ms(world, 2990 + 10 * step);
@@ -82,14 +85,15 @@ static void a_rabbitmq_consumer_resumes(void **unused)
     (void)unused;
     for (size_t i = 0; i < sizeof faults / sizeof *faults; i++)
         for (unsigned step = 0; step < 12; step++)
-            assert_recovers(world_with_broker(1, "rabbitmq", "prefetch=1"), &faults[i], 5 * step,
-                            "add client orders on app-1 to=mq op=publish rate=10/s count=5");
+            assert_worker_recovers(create_world_with_broker(1, "rabbitmq", "prefetch=1"),
+                                   &faults[i], 5 * step,
+                                   "add client orders on app-1 to=mq op=publish rate=10/s count=5");
 }
 
 /* The broker's new process knows nothing of the JoinGroup, and the consumer sends nothing else. */
 static void a_lost_join_times_out(void **unused)
 {
-    struct world *world = world_with_broker(1, "kafka", "max-poll-interval=40s");
+    struct world *world = create_world_with_broker(1, "kafka", "max-poll-interval=40s");
     (void)unused;
     plain_run_ms(world, 2000);
     plain_say(world, "isolate mq-1");
@@ -108,7 +112,7 @@ static void sigterm_during_the_handshake_ends_the_worker(void **unused)
 {
     (void)unused;
     for (uint64_t at_ms = 0; at_ms <= 70; at_ms += 3) {
-        struct world *world = world_with_broker(1, "rabbitmq", "");
+        struct world *world = create_world_with_broker(1, "rabbitmq", "");
         plain_run_ms(world, at_ms);
         plain_say(world, "stop mail");
         run_more_ms(world, 1000);
@@ -119,7 +123,7 @@ static void sigterm_during_the_handshake_ends_the_worker(void **unused)
 
 static void the_handshake_timeout_also_ends_a_shutdown(void **unused)
 {
-    struct world *world = world_with_broker(1, "rabbitmq", "");
+    struct world *world = create_world_with_broker(1, "rabbitmq", "");
     (void)unused;
     plain_say(world, "pause mq");
     plain_run_ms(world, 1000);
@@ -131,7 +135,7 @@ static void the_handshake_timeout_also_ends_a_shutdown(void **unused)
 
 static void acks_wait_for_room_in_the_send_buffer(void **unused)
 {
-    struct world *world = world_with_broker(1, "rabbitmq", "prefetch=1000");
+    struct world *world = create_world_with_broker(1, "rabbitmq", "prefetch=1000");
     (void)unused;
     plain_say(world, "set mail work=5ms");
     plain_say(world, "add client orders on mq-1 to=mq op=publish rate=10000/s count=1500");

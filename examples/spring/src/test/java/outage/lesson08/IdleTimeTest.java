@@ -35,11 +35,11 @@ class IdleTimeTest {
     @Test
     void expiredConnectionStaysOpenUntilTheNextRequestReplacesIt() throws InterruptedException {
         pool = builder.build();
-        get();
+        sendRequest();
         Thread.sleep(1500);
         assertThat(accepted.get(0).isActive()).isTrue();
 
-        get();
+        sendRequest();
         assertThat(accepted).hasSize(2);
         await().atMost(Duration.ofMinutes(1)).until(() -> !accepted.get(0).isActive());
     }
@@ -47,11 +47,11 @@ class IdleTimeTest {
     @Test
     void backgroundEvictionNeedsNoRequest() {
         pool = builder.evictInBackground(Duration.ofMillis(100)).build();
-        get();
+        sendRequest();
         await().atMost(Duration.ofMinutes(1)).until(() -> !accepted.get(0).isActive());
     }
 
-    private void get() {
+    private void sendRequest() {
         HttpClient.create(pool).get().uri("http://127.0.0.1:" + server.port())
             .responseContent().aggregate().asString().block();
     }

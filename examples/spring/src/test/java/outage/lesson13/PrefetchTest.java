@@ -19,29 +19,29 @@ class PrefetchTest {
 
     @Test
     void byDefaultOneWorkerTakesHalfOfTheBacklog() {
-        assertReady(app(), "prefetch-default", BACKLOG - 250);
+        assertReady(createWorkerApp(), "prefetch-default", BACKLOG - 250);
         // real: listener.simple.prefetch=250
-        assertReady(app().set("spring.rabbitmq.listener.simple.prefetch", 250), "prefetch-250", BACKLOG - 250);
+        assertReady(createWorkerApp().set("spring.rabbitmq.listener.simple.prefetch", 250), "prefetch-250", BACKLOG - 250);
     }
 
     @Test
     void aLargerPrefetchLeavesNothing() {
         // real: listener.simple.prefetch=1000
-        assertReady(app().set("spring.rabbitmq.listener.simple.prefetch", 1000), "prefetch-1000", 0);
+        assertReady(createWorkerApp().set("spring.rabbitmq.listener.simple.prefetch", 1000), "prefetch-1000", 0);
     }
 
     @Test
     void withoutAcksNoLimitApplies() {
         // real: acknowledge-mode=none
-        assertReady(app().set("spring.rabbitmq.listener.simple.acknowledge-mode", "none"), "prefetch-none", 0);
+        assertReady(createWorkerApp().set("spring.rabbitmq.listener.simple.acknowledge-mode", "none"), "prefetch-none", 0);
     }
 
     @Test
     void aSmallPrefetchLeavesTheBacklogInTheQueue() {
-        assertReady(app().load("lesson13/prefetch.properties"), "prefetch-5", BACKLOG - 5);
+        assertReady(createWorkerApp().load("lesson13/prefetch.properties"), "prefetch-5", BACKLOG - 5);
     }
 
-    private static App app() {
+    private static App createWorkerApp() {
         return App.of(Lesson13Application.class, BlockedMailServer.class).with(RabbitMq.shared())
             .set("spring.rabbitmq.listener.simple.auto-startup", false);
     }
