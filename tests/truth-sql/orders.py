@@ -29,7 +29,7 @@ class Version:
     words: tuple[str, ...]
     row: Json
 
-    def database(self) -> str:
+    def get_database_kind(self) -> str:
         kinds = {table["database"] for table in self.row["tables"].values()}
         expect(len(kinds) == 1, f"{self.experiment}: the replay needs exactly one database")
         return str(kinds.pop())
