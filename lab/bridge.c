@@ -163,7 +163,7 @@ static void write_without_styles(struct json *json, const char *key, const char 
 
 static void write_experiment(struct json *json, const struct model *model)
 {
-    const struct explore *explore = explore_of(model);
+    const struct explore *explore = explore_get_state(model);
     if (!explore_is_shown(model)) {
         json_null(json, "experiment");
         return;
@@ -171,7 +171,7 @@ static void write_experiment(struct json *json, const struct model *model)
     struct explore_caption caption;
     char button[EXPLORE_LABEL_BYTES] = "";
     explore_make_caption(&caption, explore, true, model->language);
-    explore_append_main_label(&TEXT(button), explore, model->language);
+    explore_append_main_button_label(&TEXT(button), explore, model->language);
     json_open(json, "experiment", '{');
     json_string(json, "name", explore->experiment->name);
     write_without_styles(json, "headline", caption.headline);
@@ -219,7 +219,7 @@ void bridge_report(struct screen_loop *screen)
     json_bool(&json, "isPhoneLayout", model->screen->shows & SHOWS_PHONE);
     json_bool(&json, "isRunning",
               drive_moving(&model->drive) ||
-                  (explore_is_shown(model) && explore_of(model)->playback.is_playing));
+                  (explore_is_shown(model) && explore_get_state(model)->playback.is_playing));
     json_bool(&json, "hasRun",
               model->session && !model->guide && model->screen->shows & SHOWS_CLOCK &&
                   model_place(model) == model->screen);

@@ -46,7 +46,7 @@ static void write_faults_json(struct json *json, const char *name,
 {
     json_open(json, name, '[');
     for (int i = 0; i < plan->fault_count; i++) {
-        if (!set_has(faults, i))
+        if (!bitset_contains(faults, i))
             continue;
         json_open(json, NULL, '{');
         json_string(json, "key", experiment->actions[plan->faults[i].action].key);
@@ -76,13 +76,13 @@ static void write_row_json(struct json *json, const struct explore *explore,
     json_open(json, "metrics", '{');
     for (int i = 0; i < experiment->measure_count; i++) {
         int probe = experiment->measures[i].probe;
-        if (set_has(written, probe))
+        if (bitset_contains(written, probe))
             continue;
-        if (set_has(row->result.known, probe))
+        if (bitset_contains(row->result.known, probe))
             json_value(json, experiment->probes[probe].metric, &row->result.figures[probe]);
         else
             json_null(json, experiment->probes[probe].metric);
-        written |= set_of_one(probe);
+        written |= bitset_make_single(probe);
     }
     json_close(json, '}');
     write_faults_json(json, "skipped", experiment, &row->plan, row->result.skipped);
@@ -122,7 +122,7 @@ static bool compute_and_print_rows(struct explore *explore, bool as_json, enum l
     char table[TABLE_BYTES] = "";
     int values[EXPERIMENT_VALUES], count = explore_list_values(explore, values);
     explore_request_rows(explore);
-    while (explore_rows_work(&explore->rows))
+    while (explore_rows_compute_slice(&explore->rows))
         continue;
     for (int i = 0; i < count; i++) {
         const struct explore_row *row = explore_get_row(explore, values[i]);
@@ -143,8 +143,8 @@ static int print_comparison_table(const struct explore_arguments *command, enum 
 {
     struct explore *explore = xcalloc(1, sizeof *explore);
     char why[2 * LINE_BYTES] = "";
-    explore->experiment = explore_request_load(&command->request, &explore->tour,
-                                               &explore->position, language, &TEXT(why));
+    explore->experiment = explore_load_experiment(&command->request, &explore->tour,
+                                                  &explore->position, language, &TEXT(why));
     bool printed = false;
     if (explore->experiment && experiment_is_stepper(explore->experiment))
         printed = explore_print_orders(explore,

@@ -24,7 +24,7 @@ static int list_named_tables(const struct race_run *run, uint32_t tables[NAMED_I
 {
     int count = 0;
     for (int side = 0; side < RACE_SIDES; side++) {
-        const struct route_definition *code = listing_get_code(run, side);
+        const struct route_definition *code = listing_get_route_definition(run, side);
         for (unsigned i = 0; i < 2 * code->line_count; i++) {
             const struct route_step *step = definition_step(code, i);
             int at = 0;
@@ -136,7 +136,7 @@ static void write_route_step(struct json *json, const char *name, const struct w
     json_close(json, '}');
 }
 
-void explore_write_setup(struct json *json, const struct race_run *run)
+void explore_write_tables_and_code(struct json *json, const struct race_run *run)
 {
     const struct world *world = race_get_world(run);
     uint32_t tables[NAMED_ITEMS_MAX];
@@ -146,7 +146,7 @@ void explore_write_setup(struct json *json, const struct race_run *run)
     json_close(json, '}');
     json_open(json, "code", '{');
     for (int side = 0; side < RACE_SIDES; side++) {
-        const struct route_definition *code = listing_get_code(run, side);
+        const struct route_definition *code = listing_get_route_definition(run, side);
         json_open(json, side ? "B" : "A", '[');
         for (const struct route_line *line = code->lines; line < code->lines + code->line_count;
              line++) {
@@ -200,7 +200,7 @@ static void write_redis_keys(struct json *json, const struct race_run *run)
     char names[NAMED_ITEMS_MAX][ITEM_NAME_BYTES];
     int count = 0;
     for (int side = 0; side < RACE_SIDES; side++) {
-        const struct route_definition *code = listing_get_code(run, side);
+        const struct route_definition *code = listing_get_route_definition(run, side);
         for (unsigned i = 0; i < code->line_count; i++) {
             const struct route_step *step = &code->lines[i].step;
             int64_t number, key = step->key.type == TERM_NUMBER ? step->key.number : 1;
@@ -222,7 +222,7 @@ static void write_redis_keys(struct json *json, const struct race_run *run)
     }
 }
 
-void explore_write_data(struct json *json, const char *name, const struct race_run *run)
+void explore_write_rows_and_keys(struct json *json, const char *name, const struct race_run *run)
 {
     uint32_t tables[NAMED_ITEMS_MAX];
     json_open(json, name, '{');

@@ -43,7 +43,8 @@ static void write_move_effects(struct json *json, struct race_run *again, char l
 
 static bool is_local_lock(const struct race_run *run, const struct order_step *step)
 {
-    const struct route_step *source = &listing_get_code(run, step->side)->lines[step->line].step;
+    const struct route_step *source =
+        &listing_get_route_definition(run, step->side)->lines[step->line].step;
     return step_class_of(source->type) == STEP_CLASS_LOCK && source->targets == NAME_NONE;
 }
 
@@ -98,8 +99,8 @@ static void write_played_order(struct json *json, const char *name, const struct
         [ORDER_UNFINISHED] = "unfinished", [ORDER_SAFE] = "safe",         [ORDER_BROKEN] = "broken",
         [ORDER_DEADLOCK] = "deadlock",     [ORDER_TOO_LONG] = "too-long", [ORDER_ERROR] = "error"};
     struct shared_item items[SHARED_ITEMS_MAX];
-    int count = listing_take_shared_items(items, explore->experiment, &explore->position.plan, run,
-                                          LANGUAGE_EN);
+    int count = listing_collect_shared_items(items, explore->experiment, &explore->position.plan,
+                                             run, LANGUAGE_EN);
     json_open(json, name, '{');
     write_order_string(json, "order", run->order);
     json_string(json, "outcome", outcomes[run->outcome]);
@@ -111,7 +112,7 @@ static void write_played_order(struct json *json, const char *name, const struct
     race_run_close(again);
     free(again);
     json_close(json, ']');
-    explore_write_data(json, "data", run);
+    explore_write_rows_and_keys(json, "data", run);
     json_open(json, "state", '{');
     for (int i = 0; i < count; i++)
         json_string(json, items[i].name, items[i].value);
@@ -124,8 +125,8 @@ static void write_all_orders(struct json *json, const struct explore *explore)
     struct order_search *search = order_search_open(&explore->stepper->race, ORDER_SEARCH_LIMIT);
     struct race_run *start = xcalloc(1, sizeof *start);
     race_run_open(start, &explore->stepper->race);
-    explore_write_setup(json, start);
-    explore_write_data(json, "data", start);
+    explore_write_tables_and_code(json, start);
+    explore_write_rows_and_keys(json, "data", start);
     race_run_close(start);
     free(start);
     json_open(json, "played", '[');
@@ -152,10 +153,10 @@ static void write_orders_row(struct json *json, struct explore *explore, int val
     write_order_string(json, "shortest_deadlock", counts.shortest_deadlock);
     if (with_moves) {
         explore->position = stepper_get_row_position(explore, value);
-        stepper_follow_position(explore, false);
+        stepper_sync_with_position(explore, false);
         write_all_orders(json, explore);
         explore->position = before;
-        stepper_follow_position(explore, false);
+        stepper_sync_with_position(explore, false);
     }
     json_close(json, '}');
 }
@@ -215,7 +216,7 @@ static void append_order_with_title(struct text *to, struct explore *explore, co
     stepper_append_order(to, order);
     text_add(to, "\n");
     memmove(explore->position.order, order, strlen(order) + 1);
-    stepper_follow_position(explore, false);
+    stepper_sync_with_position(explore, false);
     stepper_append_moves(to, explore, language);
 }
 
@@ -250,12 +251,12 @@ bool explore_print_orders(struct explore *explore, enum orders_format format,
     struct error error = {0};
     int rows[STEPPER_ROWS], count = stepper_list_rows(explore, rows);
     text_add(&TEXT(asked), explore->position.order);
-    stepper_follow_position(explore, false);
+    stepper_sync_with_position(explore, false);
     if (stepper_find_impossible_move(explore, asked, &error)) {
         error_add(why, &error, language);
         return false;
     }
-    stepper_finish_work(explore);
+    stepper_finish_autoplay_and_searches(explore);
     for (int i = 0; i < count; i++) {
         const struct order_row *row = stepper_find_row(explore, rows[i]);
         if (row->counts.error.id) {

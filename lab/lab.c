@@ -202,7 +202,7 @@ static bool open_first(struct model *model, const struct lab_options *options,
     if (home)
         return true;
     if (options->explore)
-        return explore_request_open(model, options->explore);
+        return explore_open_from_request(model, options->explore);
     if (options->on_call)
         return on_call_open(model, options->on_call);
     if (options->finding && !address && open_is_project(options->file))

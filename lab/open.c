@@ -179,7 +179,7 @@ static bool is_experiment_name(const char *name)
     const struct experiment_tour *tour;
     char why[LINE_BYTES] = "";
     struct experiment *experiment =
-        experiment_open_named(name, false, &tour, LANGUAGE_EN, &TEXT(why));
+        experiment_open_by_name_or_path(name, false, &tour, LANGUAGE_EN, &TEXT(why));
     bool exists = experiment != NULL;
     experiment_free(experiment);
     return exists;
@@ -187,7 +187,7 @@ static bool is_experiment_name(const char *name)
 
 static bool open_experiment_link(struct model *model, const struct address *address)
 {
-    if (explore_address_open(model, address)) {
+    if (explore_open_from_address(model, address)) {
         location_restore(model, address);
         return true;
     }
@@ -304,8 +304,8 @@ static bool world_add(struct text *to, const struct model *model)
 /* A run that has left the tour's path has no stop. A lesson opens at its first stop anyway. */
 static void append_tour_stop(struct text *to, const struct model *model)
 {
-    const struct explore *explore = explore_of(model);
-    if (explore_is_shown(model) && explore_get_stop(explore) &&
+    const struct explore *explore = explore_get_state(model);
+    if (explore_is_shown(model) && explore_get_tour_stop(explore) &&
         (explore->position.stop > 0 || !flow_of(model)->lesson))
         text_printf(to, "&stop=%d", explore->position.stop + 1);
 }
@@ -320,7 +320,7 @@ bool location_address_add(struct text *to, const struct model *model)
         text_printf(to, "#list=%s", open_list(model)->name);
     } else if (!flow->lesson && explore_is_shown(model)) {
         text_add(to, "#");
-        if (!explore_append_address(to, explore_of(model)))
+        if (!explore_append_address(to, explore_get_state(model)))
             return false;
         append_tour_stop(to, model);
     } else if (is_own_lesson(flow)) {
@@ -344,8 +344,8 @@ bool location_append_place(struct text *to, const struct model *model)
         text_printf(to, "#%u&step=%s", flow->lesson->number, steps[STEP_TRY].name);
         return true;
     }
-    text_printf(to, "#explore=%s", explore_of(model)->experiment->name);
-    return explore_of(model)->experiment->is_built_in;
+    text_printf(to, "#explore=%s", explore_get_state(model)->experiment->name);
+    return explore_get_state(model)->experiment->is_built_in;
 }
 
 void location_title_add(struct text *to, const struct model *model)
@@ -360,7 +360,7 @@ void location_title_add(struct text *to, const struct model *model)
         text_printf(to, "%s · %s", flow_text(model)->title,
                     model_say(model, &steps[shown_step(flow)].title));
     else if (explore_is_shown(model))
-        text_add(to, explore_of(model)->experiment->title.in[model->language]);
+        text_add(to, explore_get_state(model)->experiment->title.in[model->language]);
     else if (model->session && model->screen != model->screens[0])
         session_title_add(model->session, model->language, to);
 }
@@ -377,7 +377,7 @@ static void restore_step(struct model *model, enum lesson_step step, uint32_t ac
         return;
     }
     if (step == STEP_TRY) {
-        if (flow->step != STEP_TRY && flow_has_explore(model))
+        if (flow->step != STEP_TRY && flow_has_explore_step(model))
             flow_step(model, STEP_TRY);
         return;
     }
@@ -404,17 +404,17 @@ static void restore_step(struct model *model, enum lesson_step step, uint32_t ac
 /* A link's own settings and faults win over its stop, because a tour may have changed since. */
 static void restore_tour_stop(struct model *model, const struct address *address)
 {
-    const struct explore *explore = explore_of(model);
+    const struct explore *explore = explore_get_state(model);
     if (!explore_is_shown(model) || !explore->tour || !address->stop ||
         address->stop > (uint32_t)explore->tour->stop_count)
         return;
     struct explore_position position = explore->position;
     position.stop = (int)address->stop - 1;
     if (!address->explore[0])
-        explore_go_to_stop(model, position.stop);
+        explore_go_to_tour_stop(model, position.stop);
     else if (plan_equals(explore->experiment, &position.plan,
                          &explore->tour->stops[position.stop].plan))
-        explore_move(model, &position);
+        explore_move_to_position(model, &position);
 }
 
 void location_restore(struct model *model, const struct address *address)

@@ -61,7 +61,7 @@ static bool read_acked_lost(struct world *world, uint32_t id, struct value *valu
 static bool read_lost(struct world *world, uint32_t id, struct value *value)
 {
     (void)id;
-    return metric_result(value, ledger_loss_of_all(world).lost);
+    return metric_result(value, ledger_compute_total_loss(world).lost);
 }
 
 static bool read_availability(struct world *world, uint32_t id, struct value *value)

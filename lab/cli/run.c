@@ -319,14 +319,14 @@ static void summary(struct run *run)
         text_clear(&text);
         deliveries_report(world, &text, run->language);
         requests_report(world, &text, run->language);
-        connections_report(world, &text, run->language);
+        report_user_connections(world, &text, run->language);
         bool has_users = component_next_in(world, 0, ROLE_USER) != 0;
         if (world->writes != 0)
             ledger_report(world, &text, run->language);
         else if (!has_users)
             batch_no_traffic(&text, run->language);
         routes_report(world, &text, run->language);
-        failures_report(world, &text, run->language);
+        report_component_failures(world, &text, run->language);
         if (text.used == 0)
             ledger_report(world, &text, run->language);
         on_text(run, (int)i, report);

@@ -39,7 +39,7 @@ void batch_error(const char *path, const struct command *command, const struct e
     bool option = strncmp(file, "--", 2) == 0, placed = !option && (command || error->line);
     struct error shown = *error;
     if (option)
-        pasted_explain_arguments(&shown);
+        diagnose_paste_error_in_arguments(&shown);
     shown = printable_error(&shown);
     if (placed)
         language_error(&text, file, command, &shown, language);
@@ -59,7 +59,7 @@ static void plain_error(const struct error_code *id, const char *const arguments
     char line[LINE_BYTES];
     struct error error;
     error_set(&error, id, 0, arguments[0], arguments[1], arguments[2]);
-    pasted_explain_arguments(&error);
+    diagnose_paste_error_in_arguments(&error);
     error = printable_error(&error);
     error_add(&TEXT_CLEARED(line), &error, language);
     const char *name = command ? command->name : "", *blank = *name ? " " : "";

@@ -31,7 +31,7 @@ void plan_add(struct plan *plan, const struct world *world, enum addition_id wha
               const char *chosen);
 
 /* Returns a chat server that has no broker, preferring the one nearest to `chosen`, or 0. */
-uint32_t pubsub_find_server(const struct world *world, uint32_t chosen);
+uint32_t find_chat_server_without_broker(const struct world *world, uint32_t chosen);
 
 /* The additions behind the digits 5 to 8 of --plain, for a component of this kind or KIND_NONE. */
 const enum addition_id *additions_usual(enum kind_id kind);

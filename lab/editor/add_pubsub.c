@@ -9,7 +9,7 @@ static bool chat_lacks_broker(const struct world *world, uint32_t id)
            !*setting_text(world, id, "bus") && !*setting_text(world, id, "subscribe");
 }
 
-uint32_t pubsub_find_server(const struct world *world, uint32_t chosen)
+uint32_t find_chat_server_without_broker(const struct world *world, uint32_t chosen)
 {
     uint32_t id = nearest_of(world, chosen, KIND_SERVER);
     if (chat_lacks_broker(world, id))
@@ -25,7 +25,7 @@ void add_pubsub(struct plan *plan, uint32_t chosen)
     static const char *const not_needed[LANGUAGES] = {"No chat server needs a broker.",
                                                       "브로커가 필요한 채팅 서버가 없습니다."};
     const struct world *world = plan->world;
-    uint32_t server = pubsub_find_server(world, chosen);
+    uint32_t server = find_chat_server_without_broker(world, chosen);
     if (!server) {
         plan->refusal = not_needed;
         return;

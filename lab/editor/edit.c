@@ -173,7 +173,7 @@ void edit_add_value(struct text *to, const struct world *world, uint32_t id, con
 void edit_plan_setting(struct plan *plan, uint32_t id, const char *key, const char *value)
 {
     if (strcmp(key, PERSISTENCE_KEY) == 0)
-        persistence_plan_mode(plan, id, value);
+        persistence_plan_mode_change(plan, id, value);
     else
         plan_set(plan, name_of(plan->world, id), key, value);
 }
@@ -224,7 +224,7 @@ void plan_edit(struct plan *plan, const struct world *world, uint32_t id, const 
 {
     plan_begin(plan, world);
     if (strcmp(key, PERSISTENCE_KEY) == 0 && strcmp(value, "none") == 0)
-        persistence_plan_none(plan, id);
+        persistence_plan_turning_off(plan, id);
     else
         edit_plan_setting(plan, edit_owner(world, id), key, value);
 }

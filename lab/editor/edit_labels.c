@@ -84,7 +84,7 @@ const char *edit_get_description(const struct world *world, uint32_t id, const c
     return parameter ? tr(language, parameter->en, parameter->ko) : "";
 }
 
-bool edit_has_spelling(const char *key, const char *value)
+bool edit_should_show_raw_value(const char *key, const char *value)
 {
     const struct value_label *row = find_value_label(key, value);
     return strcmp(key, "save") == 0 || (row && row->key && strcmp(key, PERSISTENCE_KEY) != 0);

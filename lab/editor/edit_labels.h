@@ -15,6 +15,6 @@ const char *edit_get_description(const struct world *world, uint32_t id, const c
 bool edit_add_value_label(struct text *to, const struct world *world, uint32_t id, const char *key,
                           const char *value, enum language language);
 /* Whether the real program spells the value so differently that it is shown beside its label. */
-bool edit_has_spelling(const char *key, const char *value);
+bool edit_should_show_raw_value(const char *key, const char *value);
 
 #endif

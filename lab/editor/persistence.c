@@ -15,7 +15,7 @@ const char *persistence_get_mode(const struct world *world, uint32_t store)
     return snapshots ? "rdb" : "none";
 }
 
-void persistence_plan_mode(struct plan *plan, uint32_t store, const char *mode)
+void persistence_plan_mode_change(struct plan *plan, uint32_t store, const char *mode)
 {
     const struct kind *kind = component_kind(plan->world, store);
     char pairs[LIST_BYTES] = "";
@@ -35,9 +35,9 @@ bool persistence_can_delete_snapshot(const struct world *world, uint32_t store)
                                            : file_find(world, store, "dump.rdb")) != 0;
 }
 
-void persistence_plan_none(struct plan *plan, uint32_t store)
+void persistence_plan_turning_off(struct plan *plan, uint32_t store)
 {
-    persistence_plan_mode(plan, store, "none");
+    persistence_plan_mode_change(plan, store, "none");
     if (persistence_can_delete_snapshot(plan->world, store))
         plan_line(plan, "remove-file %s dump.rdb", name_of(plan->world, store));
 }

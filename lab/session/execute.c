@@ -145,9 +145,9 @@ void session_fail(struct session *session, const struct command *command, const 
     session->failed_command = *command;
     /* A shared run repeats every mistake that was typed, and may have a million lines to search. */
     if (command->line && !session->made_with[0])
-        pasted_explain_line(&session->error, command, session->script, PASTED_WORLD);
+        diagnose_paste_error_in_line(&session->error, command, session->script, PASTED_WORLD);
     else if (command->count)
-        pasted_explain_arguments(&session->error);
+        diagnose_paste_error_in_arguments(&session->error);
     if (output->error)
         output->error(output->user, command, &session->error);
 }

@@ -39,7 +39,8 @@ struct session *session_open(const char *script, size_t bytes,
         if (!error->column && session->failed_command.count)
             error->column = language_column(&session->failed_command, error);
         if (error->line)
-            pasted_explain_line(error, &session->failed_command, session->script, PASTED_WORLD);
+            diagnose_paste_error_in_line(error, &session->failed_command, session->script,
+                                         PASTED_WORLD);
         session_close(session);
         return NULL;
     }
@@ -243,7 +244,7 @@ bool session_line(struct session *session, const char *line, struct error *error
         return true;
     if (!error->column)
         error->column = language_column(&command, error);
-    pasted_explain_line(error, &command, line, PASTED_WORLD);
+    diagnose_paste_error_in_line(error, &command, line, PASTED_WORLD);
     return false;
 }
 

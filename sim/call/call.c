@@ -288,9 +288,9 @@ bool calls_event(struct world *world, uint32_t id, const struct event *event, bo
         if (event->payload.u32[1] != 0)
             lettuce_timer_fired(world, id, event->payload.u32[1]);
         else if (event->payload.u32[2] == IDLE_TIMER_MARK)
-            call_idle_evict_in_background(world, id, stopped);
+            call_evict_idle_in_background(world, id, stopped);
         else
-            replica_scan_timer_fired(world, id, event->payload.u32[2], stopped);
+            replica_scan_on_timer(world, id, event->payload.u32[2], stopped);
         return false;
     }
     outgoing_at(world, id, call)->timer = 0;
@@ -385,7 +385,7 @@ HOT bool target_dispatch(struct world *world, uint32_t id, uint32_t index,
             return false;
         }
         if (calls_of(world, id)->eviction.max_idle_ns != 0)
-            call_idle_evict_before_lending(world, id, index);
+            call_evict_idle_before_lending(world, id, index);
         if (target->idle == 0 && target->connection_count >= target->settings.connections)
             return false;
         uint32_t connection = idle_take(call_connection_links(world, id), &target->idle);

@@ -111,7 +111,8 @@ static void assign_nodes(struct world *world, uint32_t id, struct call_target *t
         c = outgoing_at(world, id, call);
         const bool is_cluster = target->settings.lookup == LOOKUP_CLUSTER;
         /* A command for a known node is prepared before it is sent, which a cluster has done. */
-        if (c->node == 0 && (c->node = replica_choose(world, id, target, c)) != 0 && !is_cluster)
+        if (c->node == 0 && (c->node = replica_choose_for_read(world, id, target, c)) != 0 &&
+            !is_cluster)
             request_prepare(world, id, c, target);
         if (c->node == 0 && is_cluster)
             c->node = call_cluster_node(world, target, c);

@@ -354,7 +354,7 @@ __attribute__((flatten)) bool calls_socket(struct world *world, uint32_t id, uin
         if ((cookie & SLOTS_COOKIE_BIT) != 0)
             call_cluster_socket(world, id, index, socket, what);
         else
-            replica_scan_socket(world, id, index, socket, what);
+            replica_scan_on_socket_event(world, id, index, socket, what);
         return false;
     }
     if ((cookie & LETTUCE_COOKIE_BIT) != 0) {

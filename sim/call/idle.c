@@ -6,7 +6,7 @@
 #include "sim/call/state.h"
 #include "sim/engine/hot.h"
 
-void call_idle_configure(struct world *world, uint32_t id, unsigned first)
+void call_configure_idle_eviction(struct world *world, uint32_t id, unsigned first)
 {
     struct idle_eviction *eviction = &calls_of(world, id)->eviction;
     eviction->max_idle_ns = parameter_get(world, id, first + IDLE_MAX_TIME);
@@ -41,7 +41,7 @@ static void idle_eviction_schedule(struct world *world, uint32_t id)
 }
 
 /* The background check starts with the first call, because Reactor Netty creates its pool then. */
-COLD void call_idle_evict_before_lending(struct world *world, uint32_t id, uint32_t target)
+COLD void call_evict_idle_before_lending(struct world *world, uint32_t id, uint32_t target)
 {
     const uint32_t *next = &call_target_at(world, id, target)->idle;
     while (*next != 0 && connection_evict_if_expired(world, id, *next))
@@ -49,7 +49,7 @@ COLD void call_idle_evict_before_lending(struct world *world, uint32_t id, uint3
     idle_eviction_schedule(world, id);
 }
 
-COLD void call_idle_evict_in_background(struct world *world, uint32_t id, bool stopped)
+COLD void call_evict_idle_in_background(struct world *world, uint32_t id, bool stopped)
 {
     struct calls *calls = calls_of(world, id);
     assert(calls->eviction.max_idle_ns != 0);

@@ -107,7 +107,7 @@ bool replicas_are_known(struct world *world, uint32_t id, uint32_t index)
     return false;
 }
 
-void replica_scan_timer_fired(struct world *world, uint32_t id, uint32_t index, bool stopped)
+void replica_scan_on_timer(struct world *world, uint32_t id, uint32_t index, bool stopped)
 {
     struct call_target *target = call_target_at(world, id, index);
     struct replica_scan *scan = replica_scan_get(world, target);
@@ -123,8 +123,8 @@ void replica_scan_timer_fired(struct world *world, uint32_t id, uint32_t index, 
         replica_scan_begin(world, id, index);
 }
 
-void replica_scan_socket(struct world *world, uint32_t id, uint32_t index, uint32_t socket,
-                         enum socket_event what)
+void replica_scan_on_socket_event(struct world *world, uint32_t id, uint32_t index, uint32_t socket,
+                                  enum socket_event what)
 {
     const struct call_target *target = call_target_at(world, id, index);
     if (target->replica_scan == 0 || replica_scan_get(world, target)->socket != socket)
@@ -190,8 +190,8 @@ static bool replica_serves_slot(const struct world *world, const struct slot_ran
            component_is_process(world, replica->node);
 }
 
-uint32_t replica_choose(struct world *world, uint32_t id, const struct call_target *target,
-                        const struct outgoing_call *call)
+uint32_t replica_choose_for_read(struct world *world, uint32_t id, const struct call_target *target,
+                                 const struct outgoing_call *call)
 {
     const enum read_mode mode = (enum read_mode)calls_of(world, id)->read_mode;
     if (mode == READ_MODE_MASTER || !call_is_read_only(world, target, call))

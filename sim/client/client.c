@@ -222,7 +222,7 @@ static void client_event(struct world *world, uint32_t id, const struct event *e
         recovery_timeout(world, id, event->payload.u32[0]);
         break;
     case CLIENT_EVENT_EVICTION:
-        pool_evict_in_background(world, id);
+        pool_evict_idle_in_background(world, id);
         break;
     case CLIENT_EVENT_MEMBER:
         crowd_member(world, id, event->payload.u32[0]);

@@ -166,10 +166,10 @@ struct ledger_loss {
     uint64_t lost;        /* The store lost them, or no surviving memory or disk holds them. */
     uint64_t unavailable; /* They survive somewhere, but cannot be read now. */
 };
-struct ledger_loss ledger_loss_of_client(const struct world *world, uint32_t client);
-struct ledger_loss ledger_loss_of_all(const struct world *world);
+struct ledger_loss ledger_compute_client_loss(const struct world *world, uint32_t client);
+struct ledger_loss ledger_compute_total_loss(const struct world *world);
 /* This covers the same writes as ledger_kept_by(). */
-struct ledger_loss ledger_loss_of_store(const struct world *world, uint32_t id);
+struct ledger_loss ledger_compute_store_loss(const struct world *world, uint32_t id);
 /* Acked writes that this part answers for now.  Each write counts at one part only. */
 struct ledger_kept {
     uint64_t acked;
@@ -198,7 +198,8 @@ struct ledger_life {
 bool ledger_of(const struct world *world, uint64_t write, struct ledger_life *life);
 /* The same, but the write is also lost if no surviving memory or disk holds it.  This may read all
  * writes of a store that is down, so it is not meant for loops. */
-bool ledger_of_now(const struct world *world, uint64_t write, struct ledger_life *life);
+bool ledger_get_current_write_state(const struct world *world, uint64_t write,
+                                    struct ledger_life *life);
 
 /* The table of `report ledger`, for people, in either language. */
 void ledger_report(struct world *world, struct text *text, enum language language);

@@ -172,7 +172,7 @@ static bool block_check(const struct world *world, uint32_t first, struct text *
 static bool check_survey(const struct world *world, struct text *why)
 {
     const struct ledger_losses totals = ledger_of_all(world);
-    const struct ledger_loss loss = ledger_loss_of_all(world);
+    const struct ledger_loss loss = ledger_compute_total_loss(world);
     const uint64_t affected = totals.lost + totals.unreachable;
     if (loss.lost <= world->writes && loss.unavailable <= affected &&
         loss.lost + loss.unavailable >= affected)

@@ -115,7 +115,7 @@ bool survey_needs_causes(const struct ledger_survey *survey)
     return survey->causes != NULL;
 }
 
-void survey_add_count(struct ledger_survey *survey, uint64_t count, enum ledger_cause cause)
+void survey_add_missing_count(struct ledger_survey *survey, uint64_t count, enum ledger_cause cause)
 {
     assert(cause < LOST_CAUSES);
     survey->missing += count;
@@ -124,12 +124,12 @@ void survey_add_count(struct ledger_survey *survey, uint64_t count, enum ledger_
         survey->causes[cause] += count;
 }
 
-void survey_add_write(struct ledger_survey *survey, uint64_t write, enum ledger_cause cause)
+void survey_add_missing_write(struct ledger_survey *survey, uint64_t write, enum ledger_cause cause)
 {
     const struct world *world = survey->world;
     if (!survey_covers_write(survey, write))
         return;
-    survey_add_count(survey, 1, cause);
+    survey_add_missing_count(survey, 1, cause);
     if (member_at(world, survey->member)->answers != 0 &&
         member_keeper(world, survey->member)->fate(world, survey->member, write).state !=
             WRITE_AWAY)
@@ -142,7 +142,7 @@ void write_counter_init(struct write_counter *counter)
     counter->next = UINT64_MAX;
 }
 
-unsigned write_counter_add(struct write_counter *counter, uint64_t write, bool is_unique)
+unsigned write_counter_add_occurrence(struct write_counter *counter, uint64_t write, bool is_unique)
 {
     if (is_unique)
         return counter->first == 0;
@@ -156,7 +156,7 @@ unsigned write_counter_add(struct write_counter *counter, uint64_t write, bool i
     return *count == UINT8_MAX ? 0 : ++*count;
 }
 
-bool write_counter_next_pass(struct write_counter *counter)
+bool write_counter_start_next_pass(struct write_counter *counter)
 {
     if (counter->next == UINT64_MAX)
         return false;
@@ -254,25 +254,25 @@ static struct ledger_loss compute_loss_of_client(const struct world *world, uint
                                     : compute_loss_of_selection(world, &selection, causes);
 }
 
-struct ledger_loss survey_client_writes(const struct world *world, uint32_t client, bool served,
-                                        uint64_t causes[LOST_CAUSES])
+struct ledger_loss survey_compute_client_loss(const struct world *world, uint32_t client,
+                                              bool served, uint64_t causes[LOST_CAUSES])
 {
     return compute_loss_of_client(world, client, served ? SELECT_SERVED : SELECT_OWN, causes);
 }
 
-struct ledger_loss ledger_loss_of_client(const struct world *world, uint32_t client)
+struct ledger_loss ledger_compute_client_loss(const struct world *world, uint32_t client)
 {
     return compute_loss_of_client(world, client, SELECT_OWN | SELECT_SERVED, NULL);
 }
 
-struct ledger_loss ledger_loss_of_all(const struct world *world)
+struct ledger_loss ledger_compute_total_loss(const struct world *world)
 {
     return ledger_root(world) == NULL
                ? (struct ledger_loss){0}
                : compute_loss_of_selection(world, &(struct selection){0}, NULL);
 }
 
-struct ledger_loss ledger_loss_of_store(const struct world *world, uint32_t id)
+struct ledger_loss ledger_compute_store_loss(const struct world *world, uint32_t id)
 {
     const struct selection selection = {.authority = ledger_member(world, id)};
     return selection.authority == 0 ? (struct ledger_loss){0}
@@ -290,7 +290,8 @@ static uint64_t find_time_of_loss_ns(const struct world *world, uint32_t member,
     return loss_ns;
 }
 
-bool ledger_of_now(const struct world *world, uint64_t write, struct ledger_life *life)
+bool ledger_get_current_write_state(const struct world *world, uint64_t write,
+                                    struct ledger_life *life)
 {
     if (!ledger_of(world, write, life))
         return false;

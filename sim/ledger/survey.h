@@ -22,12 +22,15 @@ uint64_t survey_count_writes(const struct ledger_survey *survey);
 bool survey_needs_causes(const struct ledger_survey *survey);
 
 /* Counts a write with a good fate as missing, if the survey covers it.  Call it once per write. */
-void survey_add_write(struct ledger_survey *survey, uint64_t write, enum ledger_cause cause);
+void survey_add_missing_write(struct ledger_survey *survey, uint64_t write,
+                              enum ledger_cause cause);
 /* The same for many writes that the survey is known to cover, at a member that does not answer. */
-void survey_add_count(struct ledger_survey *survey, uint64_t count, enum ledger_cause cause);
+void survey_add_missing_count(struct ledger_survey *survey, uint64_t count,
+                              enum ledger_cause cause);
 
 /* Counts how often each write occurs in a sequence.  The counters cover one range of write numbers
- * at a time, so the caller repeats the sequence while write_counter_next_pass() returns true. */
+ * at a time, so the caller repeats the sequence while write_counter_start_next_pass() returns true.
+ */
 #define WRITE_COUNTER_RANGE 32768u
 struct write_counter {
     uint64_t first; /* The range begins here; it is 0 during the first pass, which has no range. */
@@ -37,7 +40,8 @@ struct write_counter {
 void write_counter_init(struct write_counter *counter);
 /* Returns how often the write has occurred so far, or 0 if it belongs to another pass.  A write
  * that `is_unique` cannot occur twice, so the first pass takes it without a counter. */
-unsigned write_counter_add(struct write_counter *counter, uint64_t write, bool is_unique);
-bool write_counter_next_pass(struct write_counter *counter);
+unsigned write_counter_add_occurrence(struct write_counter *counter, uint64_t write,
+                                      bool is_unique);
+bool write_counter_start_next_pass(struct write_counter *counter);
 
 #endif

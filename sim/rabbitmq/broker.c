@@ -430,7 +430,7 @@ const struct kind broker_kind = {
     .tells = "rabbitmqctl list_queues|rabbitmqctl cluster_status|rabbitmqctl stop_app|"
              "rabbitmqctl start_app|rabbitmqctl force_boot",
     .keeps = &track_keeper,
-    .list_destroyed = broker_list_destroyed,
+    .list_destroyed = broker_list_destroyed_messages,
     .payloads = channels_payloads,
     .over_time = broker_over_time,
     .protocols = protocols,

@@ -300,9 +300,10 @@ void queue_expired(struct world *world, uint32_t id);
 /* --- broker_consumers.c ----------------------------------------------------------------------- */
 
 /* Assigns the entry to the next consumer that may have one more.  Returns its channel, or 0. */
-uint32_t consumers_assign(struct world *world, struct broker *b, struct entry *e);
+uint32_t broker_assign_message_to_consumer(struct world *world, struct broker *b, struct entry *e);
 /* Frees the prefetch slot of an entry, on a connection with several consumers. */
-void consumers_release(const struct world *world, struct channel *c, const struct entry *e);
+void channel_release_prefetch_slot(const struct world *world, struct channel *c,
+                                   const struct entry *e);
 
 /* --- broker_channels.c: connections ----------------------------------------------------------- */
 
@@ -413,7 +414,8 @@ void letters_lose(struct world *world, uint32_t id, enum ledger_cause cause); /*
 void index_name_file(const struct world *world, uint32_t id, struct text *name, const char *end,
                      uint64_t number);
 /* The `list_destroyed` of its struct kind (broker_destroyed.c). */
-void broker_list_destroyed(const struct world *world, uint32_t id, struct destroyed_copies *copies);
+void broker_list_destroyed_messages(const struct world *world, uint32_t id,
+                                    struct destroyed_copies *copies);
 void index_open(struct world *world, uint32_t id); /* the process starts from its files */
 void index_published(struct world *world, uint32_t id, struct entry *entry);
 void index_given(struct world *world, uint32_t id, const struct entry *entry);

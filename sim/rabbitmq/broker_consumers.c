@@ -36,7 +36,7 @@ static bool channel_assign_next_consumer(struct world *world, struct channel *c,
     return false;
 }
 
-uint32_t consumers_assign(struct world *world, struct broker *b, struct entry *e)
+uint32_t broker_assign_message_to_consumer(struct world *world, struct broker *b, struct entry *e)
 {
     uint32_t channel = b->channels.count == 0 ? 0 : b->turn % b->channels.count;
     for (uint32_t visits = b->channels.count; visits != 0; visits--) {
@@ -60,7 +60,8 @@ uint32_t consumers_assign(struct world *world, struct broker *b, struct entry *e
     return 0;
 }
 
-void consumers_release(const struct world *world, struct channel *c, const struct entry *e)
+void channel_release_prefetch_slot(const struct world *world, struct channel *c,
+                                   const struct entry *e)
 {
     assert(*consumer_get_unacked_counter(world, c, e->consumer) != 0);
     --*consumer_get_unacked_counter(world, c, e->consumer);

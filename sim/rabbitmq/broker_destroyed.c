@@ -47,11 +47,12 @@ static void list_destroyed_raft_messages(const struct world *world, uint32_t id,
         /* A command that was proposed again is in the log twice, but is applied only once. */
         if (command->op == RAFT_ENQUEUE && command->settled == 0 &&
             (command->index == 0 || command->index == index))
-            track_count_destroyed(copies, command->write);
+            track_count_destroyed_copy(copies, command->write);
     }
 }
 
-void broker_list_destroyed(const struct world *world, uint32_t id, struct destroyed_copies *copies)
+void broker_list_destroyed_messages(const struct world *world, uint32_t id,
+                                    struct destroyed_copies *copies)
 {
     const struct broker *broker = broker_of(world, id);
     if (!broker_has_lost_files(world, id))
@@ -62,5 +63,5 @@ void broker_list_destroyed(const struct world *world, uint32_t id, struct destro
     }
     /* The crash has returned every message that the index held to the ready list. */
     for (uint32_t i = broker->ready.first; i != 0; i = entry_at(world, broker, i)->after)
-        track_count_destroyed(copies, entry_at(world, broker, i)->write);
+        track_count_destroyed_copy(copies, entry_at(world, broker, i)->write);
 }

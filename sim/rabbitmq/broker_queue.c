@@ -291,7 +291,7 @@ static void hand_out(struct world *world, uint32_t id)
     while (b->ready.first != 0) {
         uint32_t entry = b->ready.first;
         struct entry *e = entry_at(world, b, entry);
-        uint32_t channel = consumers_assign(world, b, e);
+        uint32_t channel = broker_assign_message_to_consumer(world, b, e);
         if (channel == 0)
             return;
         queue_pull(world, b, entry);
@@ -342,7 +342,7 @@ static void mail_read(struct world *world, uint32_t id)
             struct channel *c = channel_at(world, b, e->channel);
             c->in_hand--;
             if (c->consumer_count > 1)
-                consumers_release(world, c, e);
+                channel_release_prefetch_slot(world, c, e);
         }
         if (e->outcome != OUTCOME_ACKED) {
             entry_nacked(world, id, entry);

@@ -14,18 +14,19 @@ struct destroyed_copies {
     struct write_counter counter;
 };
 
-void track_count_destroyed(struct destroyed_copies *copies, uint64_t write)
+void track_count_destroyed_copy(struct destroyed_copies *copies, uint64_t write)
 {
     unsigned state = track_keeper.fate(copies->world, copies->member, write).state;
     if (state != WRITE_THERE && state != WRITE_AWAY)
         return;
     uint32_t away;
     uint32_t all = track_copies(copies->world, write, &away);
-    if (write_counter_add(&copies->counter, write, all == 1) == all)
-        survey_add_write(copies->survey, write, LOST_DISK);
+    if (write_counter_add_occurrence(&copies->counter, write, all == 1) == all)
+        survey_add_missing_write(copies->survey, write, LOST_DISK);
 }
 
-void track_find_missing(const struct world *world, uint32_t member, struct ledger_survey *survey)
+void track_find_missing_messages(const struct world *world, uint32_t member,
+                                 struct ledger_survey *survey)
 {
     /* An initializer would clear the counters on every read, although they are rarely used. */
     struct destroyed_copies copies;
@@ -37,5 +38,5 @@ void track_find_missing(const struct world *world, uint32_t member, struct ledge
         for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
             if (component_kind(world, id)->list_destroyed != NULL)
                 component_kind(world, id)->list_destroyed(world, id, &copies);
-    } while (write_counter_next_pass(&copies.counter));
+    } while (write_counter_start_next_pass(&copies.counter));
 }

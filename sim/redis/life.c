@@ -43,7 +43,7 @@ static void note_down(struct world *world, uint32_t id, enum ledger_cause cause)
     loss_add(world, id, from, logged > from ? LOST_UNREAD : cause);
 }
 
-enum ledger_cause life_file_loss_cause(const struct world *world, uint32_t id)
+enum ledger_cause store_get_file_loss_cause(const struct world *world, uint32_t id)
 {
     const struct store *store = store_at(world, id);
     uint64_t gone_ns = file_gone_ns(world, id);
@@ -64,7 +64,7 @@ static void tell_losses(struct world *world, uint32_t id)
         journal_lose(world, id, loss.from, end, loss.at_ns, (enum ledger_cause)loss.cause);
         at_ns = loss.at_ns;
     }
-    enum ledger_cause cause = life_file_loss_cause(world, id);
+    enum ledger_cause cause = store_get_file_loss_cause(world, id);
     journal_lose(world, id, 0, end, cause == LOST_DISK ? file_gone_ns(world, id) : at_ns, cause);
 }
 

@@ -204,7 +204,7 @@ static const struct ledger_keeper store_keeps = {.fate = journal_fate,
                                                  .taker = journal_taker,
                                                  .takes_writes = takes_writes,
                                                  .check = store_check_books,
-                                                 .find_missing = store_find_missing};
+                                                 .find_missing = store_find_missing_writes};
 
 static uint32_t store_copy_of(const struct world *world, uint32_t id)
 {

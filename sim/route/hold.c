@@ -6,13 +6,13 @@
 #include "sim/route/interpreter.h"
 #include "sim/sql/table.h"
 
-bool run_is_stepped(const struct world *world, const struct run *run)
+bool run_is_in_step_mode(const struct world *world, const struct run *run)
 {
     return run->origin.route != 0 &&
            route_of(world, run->origin.route)->pending.fault == ROUTE_FAULT_HOLD;
 }
 
-bool run_hold(struct run *run)
+bool run_hold_before_line(struct run *run)
 {
     if (run->hold == RUN_RELEASED) {
         run->hold = RUN_NOT_HELD;
@@ -24,12 +24,12 @@ bool run_hold(struct run *run)
     return true;
 }
 
-void hold_start(struct world *world, uint32_t route)
+void hold_start_step_mode(struct world *world, uint32_t route)
 {
     route_of(world, route)->pending = (struct route_break){.fault = ROUTE_FAULT_HOLD};
 }
 
-void hold_release(struct world *world, const struct held_run *held)
+void hold_release_run(struct world *world, const struct held_run *held)
 {
     struct run *run = run_at(world, held->process, held->index);
     assert(run->hold == RUN_HELD);
@@ -37,15 +37,15 @@ void hold_release(struct world *world, const struct held_run *held)
     run_timer_set(world, run, 0);
 }
 
-void hold_stop(struct world *world, uint32_t route)
+void hold_stop_step_mode(struct world *world, uint32_t route)
 {
-    for (struct held_run held = {0}; hold_next_run(world, &held);)
+    for (struct held_run held = {0}; hold_find_next_run(world, &held);)
         if (held.origin.route == route && run_at(world, held.process, held.index)->hold == RUN_HELD)
-            hold_release(world, &held);
+            hold_release_run(world, &held);
     route_of(world, route)->pending = (struct route_break){0};
 }
 
-void hold_make_retry(struct world *world, const struct held_run *held, uint32_t request)
+void hold_mark_run_as_retry(struct world *world, const struct held_run *held, uint32_t request)
 {
     assert(held->origin.line == 0);
     run_at(world, held->process, held->index)->origin.request = request;
@@ -83,7 +83,7 @@ static enum hold_state get_hold_state(const struct world *world, const struct ru
     return is_blocked ? HOLD_BLOCKED : HOLD_BUSY;
 }
 
-bool hold_next_run(const struct world *world, struct held_run *held)
+bool hold_find_next_run(const struct world *world, struct held_run *held)
 {
     for (; world->runs != 0 && held->process_position < run_registry(world)->processes.count;
          held->process_position++, held->index = 0) {
@@ -91,7 +91,7 @@ bool hold_next_run(const struct world *world, struct held_run *held)
                                                held->process_position);
         while (++held->index <= runs_of(world, held->process)->runs.used) {
             const struct run *run = run_at(world, held->process, held->index);
-            if (run->state == RUN_IS_FREE || !run_is_stepped(world, run))
+            if (run->state == RUN_IS_FREE || !run_is_in_step_mode(world, run))
                 continue;
             held->origin = run->origin;
             held->state = get_hold_state(world, run);

@@ -11,12 +11,12 @@
 #include "sim/ledger/requests.h"
 
 enum hold_state {
-    HOLD_READY,   /* It is held, and hold_release() would run its line. */
+    HOLD_READY,   /* It is held, and hold_release_run() would run its line. */
     HOLD_BLOCKED, /* It waits for a lock or a connection, or its process is paused. */
     HOLD_BUSY     /* Its line is under way. */
 };
 
-/* Zeroed, it is also the cursor of hold_next_run(). */
+/* Zeroed, it is also the cursor of hold_find_next_run(). */
 struct held_run {
     uint32_t process, index;
     uint32_t process_position;
@@ -27,14 +27,14 @@ struct held_run {
 };
 
 /* This replaces a pending `break`, and an edit of the route ends it. */
-void hold_start(struct world *world, uint32_t route);
+void hold_start_step_mode(struct world *world, uint32_t route);
 /* Lets all runs of the route go on freely. */
-void hold_stop(struct world *world, uint32_t route);
+void hold_stop_step_mode(struct world *world, uint32_t route);
 /* Iterates over the runs of held routes. */
-bool hold_next_run(const struct world *world, struct held_run *held);
+bool hold_find_next_run(const struct world *world, struct held_run *held);
 /* Runs the next line of a run that is HOLD_READY. */
-void hold_release(struct world *world, const struct held_run *held);
+void hold_release_run(struct world *world, const struct held_run *held);
 /* Makes a run that has not started its first line another attempt of this request. */
-void hold_make_retry(struct world *world, const struct held_run *held, uint32_t request);
+void hold_mark_run_as_retry(struct world *world, const struct held_run *held, uint32_t request);
 
 #endif

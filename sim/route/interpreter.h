@@ -75,9 +75,9 @@ bool run_start_handler(struct world *world, struct run *run);
 
 /* --- hold.c ----------------------------------------------------------------------------------- */
 
-bool run_is_stepped(const struct world *world, const struct run *run); /* Its route is held. */
+bool run_is_in_step_mode(const struct world *world, const struct run *run); /* Its route is held. */
 /* Delays the run and returns true, unless it has just been released. */
-bool run_hold(struct run *run);
+bool run_hold_before_line(struct run *run);
 
 /* --- executors.c ------------------------------------------------------------------------------ */
 

@@ -263,8 +263,8 @@ COLD static bool step_failed(struct world *world, struct run *run, const struct 
     if (line->handler.type == STEP_ABSENT)
         return false;
     run->in_handler = 1;
-    if (step_class_of(line->handler.type) == STEP_CLASS_LOCAL || !run_is_stepped(world, run) ||
-        !run_hold(run))
+    if (step_class_of(line->handler.type) == STEP_CLASS_LOCAL || !run_is_in_step_mode(world, run) ||
+        !run_hold_before_line(run))
         run_start_handler(world, run);
     return true;
 }
@@ -307,7 +307,7 @@ HOT void step_ended(struct world *world, struct run *run, struct route_line *lin
         return;
     }
     run->origin.iteration++;
-    if (run_is_stepped(world, run) && !run->closing &&
+    if (run_is_in_step_mode(world, run) && !run->closing &&
         run->origin.iteration < run->variables[line->list.number].number)
         run->state = RUN_IS_BETWEEN; /* The next iteration is held like a line. */
     else

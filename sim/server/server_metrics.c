@@ -24,7 +24,7 @@ static bool read_acked_lost(struct world *world, uint32_t id, struct value *valu
 
 static bool read_lost(struct world *world, uint32_t id, struct value *value)
 {
-    return metric_result(value, ledger_loss_of_client(world, id).lost);
+    return metric_result(value, ledger_compute_client_loss(world, id).lost);
 }
 
 static bool read_unreachable(struct world *world, uint32_t id, struct value *value)

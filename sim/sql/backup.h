@@ -45,8 +45,8 @@ bool backup_restores(const struct world *world, uint32_t id);
 void backup_copy_anew(struct world *world, uint32_t id);
 
 /* The `count_backed_up` of a database's struct ledger_keeper (backup_survey.c). */
-uint64_t backup_count_writes(const struct world *world, uint32_t member,
-                             struct ledger_survey *survey);
+uint64_t backup_count_restorable_writes(const struct world *world, uint32_t member,
+                                        struct ledger_survey *survey);
 
 /* pg_stat_archiver */
 struct archiver_row {

@@ -67,14 +67,14 @@ static uint64_t count_restored_writes(const struct world *world, uint32_t member
                 continue;
             /* A write that its client has retried may be in the log twice. */
             bool is_unique = ledger_times(world, record->write) <= 1;
-            count += write_counter_add(&counter, record->write, is_unique) == 1;
+            count += write_counter_add_occurrence(&counter, record->write, is_unique) == 1;
         }
-    } while (write_counter_next_pass(&counter));
+    } while (write_counter_start_next_pass(&counter));
     return count;
 }
 
-uint64_t backup_count_writes(const struct world *world, uint32_t member,
-                             struct ledger_survey *survey)
+uint64_t backup_count_restorable_writes(const struct world *world, uint32_t member,
+                                        struct ledger_survey *survey)
 {
     struct tip best = {0};
     uint32_t base = 0;

@@ -260,5 +260,5 @@ const struct ledger_keeper sql_keeper = {.fate = fate,
                                          .taker = taker,
                                          .takes_writes = takes_writes,
                                          .check = check,
-                                         .count_backed_up = backup_count_writes,
+                                         .count_backed_up = backup_count_restorable_writes,
                                          .loses_at_crash = true};

@@ -194,8 +194,9 @@ static bool fact_holds(const struct world *world, uint32_t id, const char *fact)
     if (strcmp(fact, "@history_route") == 0)
         return serves_history(world, id);
     if (strcmp(fact, "@route_stores") == 0)
-        return route_stores_id(world, component_find(world, names_in(world, id, "route")),
-                               component_find(world, names_in(world, id, "history")));
+        return route_may_store_request_id(world,
+                                          component_find(world, names_in(world, id, "route")),
+                                          component_find(world, names_in(world, id, "history")));
     if (strcmp(fact, "@routes") == 0)
         return component_next(world, 0, KIND_ROUTE) != 0;
     if (strcmp(fact, "@route_sql") == 0 || strcmp(fact, "@route_calls") == 0)

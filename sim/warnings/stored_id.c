@@ -76,7 +76,7 @@ static bool route_or_callee_inserts_request_id(const struct world *world, uint32
     return false;
 }
 
-bool route_stores_id(const struct world *world, uint32_t route, uint32_t table)
+bool route_may_store_request_id(const struct world *world, uint32_t route, uint32_t table)
 {
     return route_or_callee_inserts_request_id(world, route, table, 0);
 }

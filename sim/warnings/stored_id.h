@@ -6,6 +6,6 @@
 
 /* Returns false only if neither the route nor a route that it passes the request to can insert the
  * request's `id` as a key of the table. */
-bool route_stores_id(const struct world *world, uint32_t route, uint32_t table);
+bool route_may_store_request_id(const struct world *world, uint32_t route, uint32_t table);
 
 #endif

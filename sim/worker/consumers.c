@@ -20,7 +20,7 @@ static struct consumer *worker_get_consumer(const struct world *world, const str
     return vector_at_sized(&world->region, &w->consumers, index, sizeof(struct consumer));
 }
 
-uint32_t consumers_wanted(const struct world *world, uint32_t id)
+uint32_t worker_get_configured_consumer_count(const struct world *world, uint32_t id)
 {
     uint64_t concurrency = parameter_get(world, id, WORKER_CONCURRENCY);
     return concurrency < CHANNELS_MAX ? (uint32_t)concurrency : CHANNELS_MAX;
@@ -41,7 +41,7 @@ void consumer_buffer_task(struct world *world, uint32_t id, uint32_t task)
 void consumers_reset(struct world *world, uint32_t id)
 {
     struct worker *w = worker_of(world, id);
-    uint32_t count = consumers_wanted(world, id);
+    uint32_t count = worker_get_configured_consumer_count(world, id);
     vector_clear(&world->region, &w->consumers);
     if (count == 0 ||
         !vector_reach(&world->region, &w->consumers, count - 1, sizeof(struct consumer)))

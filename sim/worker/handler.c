@@ -76,7 +76,7 @@ void handler_configure(struct world *world, uint32_t id)
     const struct redis_client_rows rows = {WORKER_LETTUCE, WORKER_REDIS_OPTIONS, WORKER_KEEPALIVE,
                                            WORKER_RETRY_ATTEMPTS};
     redis_client_configure(world, id, rows, w->runs.sql_timeout_ns);
-    call_idle_configure(world, id, WORKER_HTTP_POOL);
+    call_configure_idle_eviction(world, id, WORKER_HTTP_POOL);
     target_configure(world, id);
     if (w->state != WORKER_DOWN)
         runs_configure(world, id,

@@ -12,7 +12,7 @@ uint32_t worker_threads(const struct world *world, uint32_t id)
 {
     uint64_t concurrency = worker_of(world, id)->reads != 0
                                ? parameter_get(world, id, WORKER_CONCURRENCY)
-                               : consumers_wanted(world, id);
+                               : worker_get_configured_consumer_count(world, id);
     return (uint32_t)(concurrency != 0 ? concurrency : parameter_get(world, id, WORKER_THREADS));
 }
 

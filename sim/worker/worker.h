@@ -205,7 +205,7 @@ void listener_seek(struct world *world, uint32_t id, uint32_t task, bool repeats
 /* --- consumers.c ------------------------------------------------------------------------------ */
 
 /* Returns how many RabbitMQ consumers `concurrency` asks for, or 0 if it is not set. */
-uint32_t consumers_wanted(const struct world *world, uint32_t id);
+uint32_t worker_get_configured_consumer_count(const struct world *world, uint32_t id);
 /* Creates the consumers anew, and gives them the tasks that the last connection has left. */
 void consumers_reset(struct world *world, uint32_t id);
 void consumers_start_tasks(struct world *world, uint32_t id);

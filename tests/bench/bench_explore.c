@@ -34,7 +34,7 @@ static void open_changed_experiment(const struct change *change)
                                             .words = change->words,
                                             .word_count = !!change->words[0] + !!change->words[1],
                                             .compared = change->compared};
-    if (explore_request_open(&model, &request))
+    if (explore_open_from_request(&model, &request))
         return;
     fprintf(stderr, "%s\n", model.message);
     exit(1);
@@ -52,7 +52,7 @@ static void play_frame(double elapsed_s)
 /* No row is cached, which is the worst case. The first frame is a whole period after the key. */
 static struct timing time_setting_change(const struct change *change)
 {
-    const struct explore *explore = explore_of(&model);
+    const struct explore *explore = explore_get_state(&model);
     struct timing timing = {0};
     open_changed_experiment(change);
     double start_s = clock_seconds(), frame_s = start_s;

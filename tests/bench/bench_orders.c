@@ -12,7 +12,7 @@ static struct model model;
 static double time_stepper_table(const char *lesson)
 {
     double start_s = clock_seconds();
-    if (!explore_request_open(&model, &(struct explore_request){.name = lesson})) {
+    if (!explore_open_from_request(&model, &(struct explore_request){.name = lesson})) {
         fprintf(stderr, "%s\n", model.message);
         exit(1);
     }

@@ -138,7 +138,7 @@ static void film_tour(uint32_t lesson)
     static struct frame stops[2 * EXPERIMENT_STOPS]; /* A challenge has two frames. */
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
     unsigned stop_count = 0;
-    for (page_open_lesson(lab, lesson); explore_is_shown(&lab->model); go_on_in_tour(lab)) {
+    for (page_open_lesson(lab, lesson); explore_is_shown(&lab->model); advance_tour(lab)) {
         assert_true(stop_count < 2 * EXPERIMENT_STOPS);
         wait_for_result(lab);
         take(lab, &stops[stop_count++]);
@@ -159,7 +159,7 @@ static void film_experiment(char *words, struct frame *frame)
             changes[request.word_count++] = word;
     }
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
-    if (!explore_request_open(&lab->model, &request))
+    if (!explore_open_from_request(&lab->model, &request))
         fail_msg("%s", lab->model.message);
     wait_for_result(lab);
     take(lab, frame);

@@ -37,8 +37,8 @@ static int count_max_setting_values(const struct explore *explore)
     for (int i = 0; i < explore->experiment->control_count; i++) {
         int count = 0;
         for (int value = 0; value < explore->experiment->controls[i].value_count; value++)
-            count += !set_has(explore->hidden.values[i], value);
-        most = set_has(explore->hidden.controls, i) ? most : ui_max(most, count);
+            count += !bitset_contains(explore->hidden.values[i], value);
+        most = bitset_contains(explore->hidden.controls, i) ? most : ui_max(most, count);
     }
     return most;
 }
@@ -55,7 +55,7 @@ static int sum_part_heights(const int rows[EXPLORE_PARTS])
 static bool needs_timeline(const struct explore *explore)
 {
     const struct experiment *experiment = explore->experiment;
-    uint32_t actions = set_of_one(experiment->action_count) - 1;
+    uint32_t actions = bitset_make_single(experiment->action_count) - 1;
     return !explore_get_picture(explore)->has_time_axis &&
            (experiment->strip != EXPERIMENT_NONE || explore->position.plan.fault_count ||
             (actions & ~experiment->later.actions));
@@ -134,7 +134,7 @@ void explore_format_caption(struct text *to, const struct model *model, const st
                             int columns)
 {
     struct explore_caption caption;
-    explore_make_caption(&caption, explore_of(model), true, model->language);
+    explore_make_caption(&caption, explore_get_state(model), true, model->language);
     bool breaks =
         ui_paragraph_rows(columns, caption.headline) + ui_paragraph_rows(columns, caption.detail) <=
         (canvas->phone ? PHONE_CAPTION_ROWS : 2);
@@ -157,11 +157,11 @@ static void draw_live_picture(struct stage *stage, struct canvas *canvas, struct
 
 static void draw_button_row(const struct model *model, struct canvas *canvas, struct rect area)
 {
-    const struct explore *explore = explore_of(model);
+    const struct explore *explore = explore_get_state(model);
     struct ui_button buttons[EXPLORE_BUTTONS];
     char label[EXPLORE_LABEL_BYTES] = "";
     bool padded = area.rows == TAP_ROWS;
-    explore_append_main_label(&TEXT(label), explore, model->language);
+    explore_append_main_button_label(&TEXT(label), explore, model->language);
     struct ui_button main = {"Enter", label, .primary = true, .padded = padded};
     int row = area.row + padded, count = explore_list_buttons(model, buttons);
     if (canvas->phone) {
@@ -187,17 +187,17 @@ static void draw_explore_status_bar(struct stage *stage, struct canvas *canvas, 
 void explore_draw_preview(const struct model *model, struct canvas *canvas)
 {
     static struct stage stage; /* It is too large for the stack. */
-    const struct stepper *stepper = explore_of(model)->stepper;
+    const struct stepper *stepper = explore_get_state(model)->stepper;
     if (stepper && !stepper->error.id)
         stepper_draw_requests(model, canvas, ui_whole(canvas), NULL);
-    else if (explore_take_stage(&stage, model))
+    else if (explore_fill_picture_stage(&stage, model))
         picture_draw_stage(&stage, canvas);
 }
 
 void explore_draw(const struct model *model, struct canvas *canvas, struct rect body)
 {
     static struct stage stage; /* It is too large for the stack. */
-    const struct explore *explore = explore_of(model);
+    const struct explore *explore = explore_get_state(model);
     char caption[2 * EXPLORE_TEXT_BYTES + 8] = "";
     struct rect areas[EXPLORE_PARTS];
     int rows[EXPLORE_PARTS];
@@ -215,7 +215,7 @@ void explore_draw(const struct model *model, struct canvas *canvas, struct rect 
     struct explore_columns columns = explore_lay_out_columns(model, canvas, body);
 
     ui_paragraph(canvas, areas[EXPLORE_CAPTION], 0, STYLE_TEXT, caption);
-    if (explore_take_stage(&stage, model)) {
+    if (explore_fill_picture_stage(&stage, model)) {
         draw_live_picture(&stage, canvas, areas[EXPLORE_PICTURE]);
         if (rows[EXPLORE_STATUS])
             draw_explore_status_bar(&stage, canvas, areas[EXPLORE_STATUS]);

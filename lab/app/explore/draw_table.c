@@ -38,13 +38,14 @@ static int get_column_gap(const struct canvas *canvas)
 struct explore_columns explore_lay_out_columns(const struct model *model,
                                                const struct canvas *canvas, struct rect body)
 {
-    const struct explore *explore = explore_of(model);
+    const struct explore *explore = explore_get_state(model);
     const struct experiment *experiment = explore->experiment;
     int labels = canvas->large ? 8 : 6, figures = 0, gap = get_column_gap(canvas);
     bool has_strips = canvas->large && experiment->strip != EXPERIMENT_NONE;
     for (int tab = 0; tab < experiment->control_count; tab++) {
         int measures[EXPERIMENT_MEASURES], width = 0;
-        if (set_has(explore->hidden.controls, tab) || (!has_strips && tab != explore->position.tab))
+        if (bitset_contains(explore->hidden.controls, tab) ||
+            (!has_strips && tab != explore->position.tab))
             continue;
         for (int value = 0; value < experiment->controls[tab].value_count; value++) {
             char label[EXPLORE_LABEL_BYTES] = "";
@@ -106,18 +107,18 @@ static int64_t get_row_bar_value(const struct table_view *view, const struct exp
     if (!view->measure_count || !explore_row_has_figures(row))
         return 0;
     int probe = view->explore->experiment->measures[view->measures[0]].probe;
-    return set_has(row->result.known, probe) ? row->result.figures[probe].number : 0;
+    return bitset_contains(row->result.known, probe) ? row->result.figures[probe].number : 0;
 }
 
 static void build_table_view(struct table_view *view, const struct model *model,
                              const struct canvas *canvas, const struct explore_columns *columns)
 {
-    const struct explore *explore = explore_of(model);
+    const struct explore *explore = explore_get_state(model);
     const struct explore_position *position = &explore->position;
     int values[EXPERIMENT_VALUES];
     /* In a tour, the learner sees the fault in the picture before its result is in the table. */
-    bool is_early = explore_get_stop(explore) && position->plan.fault_count && !explore->plays_on &&
-                    !playback_has_arrived(&explore->playback);
+    bool is_early = explore_get_tour_stop(explore) && position->plan.fault_count &&
+                    !explore->plays_on && !playback_has_reached_last_fault(&explore->playback);
     *view = (struct table_view){.explore = explore,
                                 .language = model->language,
                                 .columns = columns,
@@ -128,7 +129,7 @@ static void build_table_view(struct table_view *view, const struct model *model,
         struct table_line *line = &view->lines[i];
         bool is_selected = values[i] == position->plan.values[position->tab];
         line->value = values[i];
-        if (!explore_withholds_value(explore, values[i]) && !(is_selected && is_early))
+        if (!explore_is_value_withheld(explore, values[i]) && !(is_selected && is_early))
             line->row = explore_get_row(explore, values[i]);
         explore_append_value_label(&TEXT(line->label), explore->experiment, &position->plan,
                                    position->tab, values[i], model->language);
@@ -178,7 +179,7 @@ static void draw_row_sparkline(const struct table_view *view, struct canvas *can
 static bool is_figure_red(const struct table_view *view, const struct explore_row *row, int index)
 {
     int condition = view->explore->experiment->measures[view->measures[index]].red;
-    return condition != EXPERIMENT_NONE && set_has(row->result.conditions, condition);
+    return condition != EXPERIMENT_NONE && bitset_contains(row->result.conditions, condition);
 }
 
 static void draw_row_bar(const struct table_view *view, struct canvas *canvas, int screen_row,
@@ -206,7 +207,7 @@ static void draw_row_state(const struct table_view *view, struct canvas *canvas,
         text_printf(&TEXT(progress), tr(view->language, "running %u%%", "실행 중 %u%%"),
                     (unsigned)(row->now_ns / (row->end_ns / 100)));
     int end = view->columns->figures_end;
-    if (explore_withholds_value(view->explore, line->value))
+    if (explore_is_value_withheld(view->explore, line->value))
         ui_right(canvas, screen_row, view->ends[0], STYLE_TEXT, UI_HIDDEN);
     else if (row && row->state == EXPLORE_ROW_DONE)
         ui_right(canvas, screen_row, view->ends[0], STYLE_BAD, tr(view->language, "error", "오류"));
@@ -223,7 +224,7 @@ static void draw_value_row(const struct table_view *view, struct canvas *canvas,
     const struct table_line *line = &view->lines[index];
     bool is_selected = index == view->selected, has_scale = columns->end > columns->scale;
     char skipped[EXPLORE_TEXT_BYTES] = "";
-    explore_append_skipped(&TEXT(skipped), experiment, line->row, view->language);
+    explore_append_skipped_faults(&TEXT(skipped), experiment, line->row, view->language);
     ui_text(canvas, screen_row, columns->label - 2, 0, is_selected ? STYLE_YOU : STYLE_MUTED,
             is_selected ? "●" : "○");
     int column = ui_text_ellipsis(canvas, screen_row, columns->label, view->label_end + 1,

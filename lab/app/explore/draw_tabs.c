@@ -18,7 +18,7 @@ static int measure_tabs_width(const struct tab_strip *tabs, int first, int end)
 
 static void build_tab_strip(struct tab_strip *tabs, const struct model *model)
 {
-    const struct explore *explore = explore_of(model);
+    const struct explore *explore = explore_get_state(model);
     const struct experiment_plan *plan = &explore->position.plan;
     tabs->count = explore_list_tabs(explore, tabs->controls);
     tabs->selected = 0;
@@ -50,7 +50,7 @@ static const char *get_real_config_text(const struct explore *explore)
 /* In the stepper, the arrow keys run the requests' lines. */
 static struct spot get_tab_arrow_click_target(const struct model *model, int by)
 {
-    if (explore_of(model)->stepper)
+    if (explore_get_state(model)->stepper)
         return spot_key(by < 0 ? "Shift Tab" : "Tab");
     return spot_key(by < 0 ? "<-" : "->");
 }
@@ -59,7 +59,7 @@ static struct spot get_tab_arrow_click_target(const struct model *model, int by)
 static void draw_phone_tab(const struct model *model, struct canvas *canvas, struct rect area,
                            const struct tab_strip *tabs)
 {
-    const struct explore *explore = explore_of(model);
+    const struct explore *explore = explore_get_state(model);
     const char *name =
         explore->experiment->controls[explore->position.tab].label.in[model->language];
     int end = area.column + area.columns;
@@ -118,6 +118,6 @@ void explore_draw_tabs(const struct model *model, struct canvas *canvas, struct 
         canvas_spot(canvas, area.row, right - 2, 2, 2, get_tab_arrow_click_target(model, 1));
     } else {
         ui_right(canvas, area.row, right - 1, STYLE_CODE,
-                 UI_FIT(right - 1 - column, get_real_config_text(explore_of(model))));
+                 UI_FIT(right - 1 - column, get_real_config_text(explore_get_state(model))));
     }
 }

@@ -49,7 +49,7 @@ static enum style get_column_style(const struct explore *explore, const struct l
     const struct status_history *history = &look->tracks.status;
     uint64_t time_ns = scale->end_ns / (uint64_t)scale->count * (uint64_t)(column + 1);
     int first = 0, end = 0;
-    if (explore_row_has_figures(row) && playback_has_arrived(&explore->playback))
+    if (explore_row_has_figures(row) && playback_has_reached_last_fault(&explore->playback))
         explore_find_column_samples(row, scale->end_ns, column, scale->count, &first, &end);
     for (int i = first; i < end; i++)
         if (row->destroyed[i])
@@ -58,7 +58,7 @@ static enum style get_column_style(const struct explore *explore, const struct l
     if (!plan->fault_count || time_ns <= plan->faults[0].time_ns ||
         !(was_system_down_at(history, time_ns) || was_system_down_at(history, time_ns + SECOND_NS)))
         return STYLE_FLOW;
-    return explore_strips_writes_at_risk(explore->experiment) ? STYLE_MUTED : STYLE_BAD;
+    return explore_strip_shows_writes_at_risk(explore->experiment) ? STYLE_MUTED : STYLE_BAD;
 }
 
 /* The faults come first, because their labels matter more. */
@@ -66,7 +66,7 @@ static int list_timeline_markers(struct timeline_marker markers[MAX_MARKERS],
                                  const struct model *model, const struct trial_snapshot *snapshot,
                                  const struct timeline_scale *scale)
 {
-    const struct explore *explore = explore_of(model);
+    const struct explore *explore = explore_get_state(model);
     const struct experiment_plan *plan = &explore->position.plan;
     const struct experiment_action *actions = explore->experiment->actions;
     const char *labels[] = {tr(model->language, "Snapshot", "스냅샷"),
@@ -122,7 +122,7 @@ static void draw_markers_and_labels(struct canvas *canvas, struct rect area,
 void explore_draw_timeline(const struct model *model, struct canvas *canvas, struct rect area,
                            const struct explore_columns *columns)
 {
-    const struct explore *explore = explore_of(model);
+    const struct explore *explore = explore_get_state(model);
     const struct playback *playback = &explore->playback;
     const struct trial_snapshot *snapshot = playback_get_snapshot(playback);
     struct timeline_marker markers[MAX_MARKERS];

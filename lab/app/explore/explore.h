@@ -59,11 +59,11 @@ struct explore {
     struct stepper *stepper; /* If the experiment has one, it replaces the rows and the playback. */
 };
 
-struct explore *explore_of(const struct model *model);
+struct explore *explore_get_state(const struct model *model);
 
 static inline bool explore_is_shown(const struct model *model)
 {
-    return (model->screen->shows & SHOWS_EXPERIMENT) && explore_of(model)->experiment;
+    return (model->screen->shows & SHOWS_EXPERIMENT) && explore_get_state(model)->experiment;
 }
 
 /* --- Opening and changing (state.c) ----------------------------------------------------------- */
@@ -87,17 +87,17 @@ bool explore_resume(struct model *model); /* Returns false if Explore was not su
 void explore_request_rows(struct explore *explore);
 bool explore_is_computing(const struct explore *explore); /* The table is not complete yet. */
 /* Leaves out the table's runs, for home's card. */
-void explore_become_preview(struct model *model);
+void explore_enter_preview_mode(struct model *model);
 
 void explore_choose_value(struct model *model, int value);
 void explore_select_tab(struct model *model, int tab);
 /* Goes to any position, as a step that can be undone. */
-void explore_move(struct model *model, const struct explore_position *position);
+void explore_move_to_position(struct model *model, const struct explore_position *position);
 void explore_add_fault(struct model *model, int action); /* At the present moment. */
 void explore_start_over(struct model *model);
 void explore_replay(struct model *model); /* The same plan, from the start. */
 void explore_undo(struct model *model);
-void explore_go_to_stop(struct model *model, int stop);
+void explore_go_to_tour_stop(struct model *model, int stop);
 void explore_toggle_playback(struct model *model);
 
 extern const struct listener explore_listener; /* Exactly one screen of the table has it. */
@@ -107,16 +107,17 @@ extern const struct listener explore_listener; /* Exactly one screen of the tabl
 /* The tour has not reached its last stop, so it still decides what is visible. */
 bool explore_is_touring(const struct explore *explore);
 /* Returns the tour's stop if the run is that stop's own, or else NULL. */
-const struct experiment_stop *explore_get_stop(const struct explore *explore);
+const struct experiment_stop *explore_get_tour_stop(const struct explore *explore);
 /* These list indexes in the order of the file, and return their number. */
 int explore_list_tabs(const struct explore *explore, int tabs[EXPERIMENT_CONTROLS]);
 int explore_list_values(const struct explore *explore, int values[EXPERIMENT_VALUES]);
 int explore_list_measures(const struct explore *explore, int tab,
                           int measures[EXPERIMENT_MEASURES]);
-bool explore_shows_action(const struct explore *explore, int action);
-bool explore_offers_action(const struct explore *explore, int action); /* It can happen now. */
+bool explore_is_action_visible(const struct explore *explore, int action);
+bool explore_is_action_available(const struct explore *explore,
+                                 int action); /* It can happen now. */
 /* Whether the tour's next button reveals this value of the selected setting. */
-bool explore_withholds_value(const struct explore *explore, int value);
+bool explore_is_value_withheld(const struct explore *explore, int value);
 /* The row of a value of the selected setting, or of the present plan. Either may be NULL. */
 const struct explore_row *explore_get_row(const struct explore *explore, int value);
 const struct explore_row *explore_get_selected_row(const struct explore *explore);
@@ -150,8 +151,8 @@ void explore_make_caption(struct explore_caption *caption, const struct explore 
                           bool follows_picture, enum language language);
 void explore_append_step_label(struct text *to, const struct explore *explore,
                                struct explore_step step, enum language language);
-void explore_append_main_label(struct text *to, const struct explore *explore,
-                               enum language language);
+void explore_append_main_button_label(struct text *to, const struct explore *explore,
+                                      enum language language);
 void explore_append_value_label(struct text *to, const struct experiment *experiment,
                                 const struct experiment_plan *plan, int control, int value,
                                 enum language language);
@@ -159,8 +160,8 @@ void explore_append_value_label(struct text *to, const struct experiment *experi
 void explore_append_figure(struct text *to, const struct experiment *experiment,
                            const struct explore_row *row, int probe, enum language language);
 /* Appends "skips: Promote the replica", or nothing. */
-void explore_append_skipped(struct text *to, const struct experiment *experiment,
-                            const struct explore_row *row, enum language language);
+void explore_append_skipped_faults(struct text *to, const struct experiment *experiment,
+                                   const struct explore_row *row, enum language language);
 
 /* --- Keys (keys.c) ---------------------------------------------------------------------------- */
 
@@ -170,11 +171,11 @@ void explore_append_skipped(struct text *to, const struct experiment *experiment
 #define EXPLORE_FIRST_VALUE 2000
 
 extern const struct action explore_screen_keys[];
-void explore_take_next_step(struct model *model);
+void explore_press_main_button(struct model *model);
 /* Lists the grey buttons beside the main one, and returns how many of them fit. */
 int explore_list_buttons(const struct model *model, struct ui_button buttons[EXPLORE_BUTTONS]);
 /* The stepper's table of keys has these too. */
-void explore_step_tab(struct model *model, int by);
+void explore_cycle_tab(struct model *model, int by);
 bool explore_is_phone_sized(const struct model *model);
 enum listing explore_get_optional_key_listing(const struct model *model);
 bool explore_can_undo(const struct model *model);
@@ -185,22 +186,22 @@ void explore_skip_to_next_step(struct model *model);
 void explore_open_phone_menu(struct model *model);
 /* These are members of struct screen. */
 void explore_click_row(struct model *model);
-void explore_step_value(struct model *model, int by);
+void explore_select_adjacent_value(struct model *model, int by);
 void explore_click_item(struct model *model, int32_t item);
-unsigned explore_list_menu(const struct model *model, struct action rows[MENU_ROWS_MAX]);
+unsigned explore_list_menu_items(const struct model *model, struct action rows[MENU_ROWS_MAX]);
 
 /* --- Links and the sandbox (share.c) ---------------------------------------------------------- */
 
 /* Appends the address without its `#`. Returns false if no name finds the experiment again. */
 bool explore_append_address(struct text *to, const struct explore *explore);
 /* `*control` receives the setting that the word changes, or EXPERIMENT_NONE. */
-bool explore_apply_word(struct explore_position *position, const struct experiment *experiment,
-                        const char *word, int *control, struct error *error);
+bool explore_apply_argument(struct explore_position *position, const struct experiment *experiment,
+                            const char *word, int *control, struct error *error);
 /* Reads the `SETTING=VALUE`, `KEY@TIME` and `order=` words, and the setting to compare, which may
  * be NULL. */
-bool explore_read_position(struct explore_position *position, const struct experiment *experiment,
-                           const char *const *words, int count, const char *compared,
-                           struct error *error);
+bool explore_parse_position(struct explore_position *position, const struct experiment *experiment,
+                            const char *const *words, int count, const char *compared,
+                            struct error *error);
 /* Appends a URL and returns true, or else appends a command that opens the same run. */
 bool explore_append_link(struct text *to, const struct explore *explore);
 void explore_copy_link(struct model *model);
@@ -212,20 +213,20 @@ void explore_draw(const struct model *model, struct canvas *canvas, struct rect 
 /* Draws only the picture, for home's card. */
 void explore_draw_preview(const struct model *model, struct canvas *canvas);
 /* Returns false before the first frame, and for the stepper. */
-bool explore_take_stage(struct stage *stage, const struct model *model);
+bool explore_fill_picture_stage(struct stage *stage, const struct model *model);
 
 /* Appends the selected setting, then the other changed settings and the faults, on one line. */
 void explore_append_heading(struct text *to, const struct explore *explore, enum language language);
 /* Appends the table of the selected setting as text. */
 void explore_append_table(struct text *to, const struct explore *explore, enum language language);
 /* Appends what the screen shows, for a screen reader. */
-void explore_describe(const struct model *model, struct text *to);
+void explore_describe_screen(const struct model *model, struct text *to);
 /* Appends the settings with their values, as they are typed. */
 void explore_append_settings(struct text *to, const struct model *model);
 /* Carries out a typed line that means the same with a picture and in the stepper. Returns true if
  * the state has to be printed again. */
-bool explore_run_common_line(struct model *model, const char *line);
+bool explore_run_common_command(struct model *model, const char *line);
 /* Reads lines until Explore is left. PLAIN_LINE means that another screen has opened. */
-enum plain_way explore_run_plain(struct model *model);
+enum plain_way explore_run_plain_mode(struct model *model);
 
 #endif

@@ -9,7 +9,7 @@ static int64_t find_max_writes_at_risk(const struct explore *explore)
     const struct experiment *experiment = explore->experiment;
     int tab = explore->position.tab;
     int64_t max = 0;
-    if (tab == EXPERIMENT_NONE || !explore_strips_writes_at_risk(experiment))
+    if (tab == EXPERIMENT_NONE || !explore_strip_shows_writes_at_risk(experiment))
         return 0;
     for (int i = 0; i < experiment->controls[tab].value_count; i++) {
         const struct explore_row *row = explore_get_row(explore, i);
@@ -19,12 +19,12 @@ static int64_t find_max_writes_at_risk(const struct explore *explore)
     return max;
 }
 
-bool explore_take_stage(struct stage *stage, const struct model *model)
+bool explore_fill_picture_stage(struct stage *stage, const struct model *model)
 {
-    const struct explore *explore = explore_of(model);
+    const struct explore *explore = explore_get_state(model);
     const struct playback *playback = &explore->playback;
     const struct trial_snapshot *snapshot = playback_get_snapshot(playback);
-    const struct experiment_stop *stop = explore_get_stop(explore);
+    const struct experiment_stop *stop = explore_get_tour_stop(explore);
     stage_take(stage, model);
     if (!snapshot)
         return false;

@@ -27,12 +27,12 @@ static const struct experiment_value *get_typed_value(const struct explore *expl
 
 static bool has_typed_value(const struct model *model)
 {
-    return get_typed_value(explore_of(model)) != NULL;
+    return get_typed_value(explore_get_state(model)) != NULL;
 }
 
 static void show_allowed_number_range(struct model *model)
 {
-    const struct experiment_value *value = get_typed_value(explore_of(model));
+    const struct experiment_value *value = get_typed_value(explore_get_state(model));
     model_tell(model,
                tr(model->language, "Type a whole number from %s to %s.",
                   "%s부터 %s까지의 정수를 입력하세요."),
@@ -41,7 +41,7 @@ static void show_allowed_number_range(struct model *model)
 
 static void submit_typed_number(struct model *model)
 {
-    struct explore *explore = explore_of(model);
+    struct explore *explore = explore_get_state(model);
     struct explore_position next = explore->position;
     if (!plan_choose_value(explore->experiment, &next.plan, next.tab, model->field.text,
                            &(struct error){0})) {
@@ -49,7 +49,7 @@ static void submit_typed_number(struct model *model)
         return;
     }
     keys_leave_field(model);
-    explore_move(model, &next);
+    explore_move_to_position(model, &next);
 }
 
 static const struct action number_keys[] = {
@@ -80,7 +80,7 @@ static int find_adjacent_entry(const int *list, int count, int current, int by)
 /* Choosing the typed row again, or before it has a number, asks for the number. */
 static void select_value(struct model *model, int value)
 {
-    const struct explore *explore = explore_of(model);
+    const struct explore *explore = explore_get_state(model);
     const struct explore_position *position = &explore->position;
     bool is_chosen = value == position->plan.values[position->tab];
     if (explore->experiment->controls[position->tab].values[value].is_typed &&
@@ -90,23 +90,24 @@ static void select_value(struct model *model, int value)
         explore_choose_value(model, value);
 }
 
-void explore_step_value(struct model *model, int by)
+void explore_select_adjacent_value(struct model *model, int by)
 {
-    const struct explore_position *position = &explore_of(model)->position;
+    const struct explore_position *position = &explore_get_state(model)->position;
     if (stepper_is_open(model)) {
-        stepper_step_row(model, by);
+        stepper_select_adjacent_row(model, by);
         return;
     }
-    int values[EXPERIMENT_VALUES], count = explore_list_values(explore_of(model), values);
+    int values[EXPERIMENT_VALUES], count = explore_list_values(explore_get_state(model), values);
     if (count)
         select_value(model,
                      find_adjacent_entry(values, count, position->plan.values[position->tab], by));
 }
 
-void explore_step_tab(struct model *model, int by)
+void explore_cycle_tab(struct model *model, int by)
 {
-    int tabs[EXPERIMENT_CONTROLS], count = explore_list_tabs(explore_of(model), tabs), index = 0;
-    while (index + 1 < count && tabs[index] != explore_of(model)->position.tab)
+    int tabs[EXPERIMENT_CONTROLS], count = explore_list_tabs(explore_get_state(model), tabs),
+                                   index = 0;
+    while (index + 1 < count && tabs[index] != explore_get_state(model)->position.tab)
         index++;
     if (count)
         explore_select_tab(model, tabs[(index + by + count) % count]);
@@ -114,12 +115,12 @@ void explore_step_tab(struct model *model, int by)
 
 static bool has_other_values(const struct model *model)
 {
-    return explore_list_values(explore_of(model), (int[EXPERIMENT_VALUES]){0}) > 1;
+    return explore_list_values(explore_get_state(model), (int[EXPERIMENT_VALUES]){0}) > 1;
 }
 
 static bool has_other_tabs(const struct model *model)
 {
-    return explore_list_tabs(explore_of(model), (int[EXPERIMENT_CONTROLS]){0}) > 1;
+    return explore_list_tabs(explore_get_state(model), (int[EXPERIMENT_CONTROLS]){0}) > 1;
 }
 
 /* --- The picture's items ---------------------------------------------------------------------- */
@@ -127,9 +128,10 @@ static bool has_other_tabs(const struct model *model)
 static unsigned count_picture_items(const struct model *model)
 {
     static struct stage stage; /* It is too large for the stack. */
-    const struct picture *picture = explore_get_picture(explore_of(model));
-    return picture->count_items && explore_take_stage(&stage, model) ? picture->count_items(&stage)
-                                                                     : 0;
+    const struct picture *picture = explore_get_picture(explore_get_state(model));
+    return picture->count_items && explore_fill_picture_stage(&stage, model)
+               ? picture->count_items(&stage)
+               : 0;
 }
 
 static bool has_picture_items(const struct model *model)
@@ -140,14 +142,14 @@ static bool has_picture_items(const struct model *model)
 static void cycle_selected_picture_item(struct model *model, int by)
 {
     int choices = (int)count_picture_items(model) + 1;
-    explore_of(model)->selected =
-        (unsigned)(((int)explore_of(model)->selected + by + choices) % choices);
+    explore_get_state(model)->selected =
+        (unsigned)(((int)explore_get_state(model)->selected + by + choices) % choices);
 }
 
 /* A click can arrive after a key has changed the screen, so its target is checked again. */
 void explore_click_item(struct model *model, int32_t item)
 {
-    struct explore *explore = explore_of(model);
+    struct explore *explore = explore_get_state(model);
     int tabs[EXPERIMENT_CONTROLS], tab_count = explore_list_tabs(explore, tabs);
     int values[EXPERIMENT_VALUES], value_count = explore_list_values(explore, values);
     if (stepper_is_open(model)) {
@@ -167,20 +169,20 @@ void explore_click_item(struct model *model, int32_t item)
 /* Only the stepper's editor has rows of this kind. */
 void explore_click_row(struct model *model)
 {
-    if (stepper_is_open(model) && explore_of(model)->stepper->is_editing)
+    if (stepper_is_open(model) && explore_get_state(model)->stepper->is_editing)
         code_editor_click(model);
 }
 
 /* --- Buttons ---------------------------------------------------------------------------------- */
 
-void explore_take_next_step(struct model *model)
+void explore_press_main_button(struct model *model)
 {
-    struct explore *explore = explore_of(model);
+    struct explore *explore = explore_get_state(model);
     struct explore_step step = explore_get_next_step(explore);
     switch (step.kind) {
     case EXPLORE_NEXT_STOP:
     case EXPLORE_BACK_TO_TOUR:
-        explore_go_to_stop(model, explore->position.stop + (step.kind == EXPLORE_NEXT_STOP));
+        explore_go_to_tour_stop(model, explore->position.stop + (step.kind == EXPLORE_NEXT_STOP));
         break;
     case EXPLORE_NEXT_FAULT:
         explore_add_fault(model, step.index);
@@ -202,24 +204,24 @@ void explore_take_next_step(struct model *model)
 
 bool explore_can_start_tour(const struct model *model)
 {
-    return explore_of(model)->tour && !explore_is_touring(explore_of(model));
+    return explore_get_state(model)->tour && !explore_is_touring(explore_get_state(model));
 }
 
 void explore_start_tour(struct model *model)
 {
-    explore_go_to_stop(model, 0);
+    explore_go_to_tour_stop(model, 0);
 }
 
 static int list_all_buttons(const struct model *model, struct ui_button buttons[EXPLORE_BUTTONS])
 {
-    const struct explore *explore = explore_of(model);
+    const struct explore *explore = explore_get_state(model);
     const struct experiment *experiment = explore->experiment;
     struct explore_step next = explore_get_next_step(explore);
     int count = 0;
     if (explore_is_touring(explore)) /* A stop has one button. */
         return 0;
     for (int i = 0; i < experiment->action_count; i++)
-        if (explore_offers_action(explore, i) &&
+        if (explore_is_action_available(explore, i) &&
             !(next.kind == EXPLORE_NEXT_FAULT && next.index == i))
             buttons[count++] =
                 (struct ui_button){.key = experiment->actions[i].key,
@@ -241,8 +243,8 @@ int explore_list_buttons(const struct model *model, struct ui_button buttons[EXP
                                            model->columns >= CANVAS_LARGE_COLUMNS};
     char label[EXPLORE_LABEL_BYTES] = "";
     int total = explore_is_phone_sized(model) ? 0 : list_all_buttons(model, buttons), count = 0;
-    explore_append_step_label(&TEXT(label), explore_of(model),
-                              explore_get_next_step(explore_of(model)), model->language);
+    explore_append_step_label(&TEXT(label), explore_get_state(model),
+                              explore_get_next_step(explore_get_state(model)), model->language);
     int room = ui_min(page_body(&screen).columns, PAGE_TEXT_COLUMNS) -
                ui_button_width(&screen, &(struct ui_button){.key = "Enter", .label = label});
     while (count < total && (room -= BUTTON_GAP + ui_button_width(&screen, &buttons[count])) >= 0)
@@ -255,7 +257,7 @@ int explore_list_buttons(const struct model *model, struct ui_button buttons[EXP
 static bool add_fault_for_key(struct model *model, const struct key *key)
 {
     const char name[] = {(char)key->letter, 0};
-    explore_add_fault(model, experiment_find_action(explore_of(model)->experiment, name));
+    explore_add_fault(model, experiment_find_action(explore_get_state(model)->experiment, name));
     return true;
 }
 
@@ -263,13 +265,13 @@ static bool add_fault_for_key(struct model *model, const struct key *key)
 static const struct action *list_experiment_keys(const struct model *model)
 {
     static const struct state_type type = {(EXPLORE_BUTTONS + 1) * sizeof(struct action)};
-    const struct explore *explore = explore_of(model);
+    const struct explore *explore = explore_get_state(model);
     struct action *rows = model_state(model, &type), *row = rows;
     struct ui_button buttons[EXPLORE_BUTTONS];
     int total = list_all_buttons(model, buttons), fitting = explore_list_buttons(model, buttons);
     for (int i = 0; i < explore->experiment->action_count; i++) {
         const struct experiment_action *action = &explore->experiment->actions[i];
-        if (explore_offers_action(explore, i))
+        if (explore_is_action_available(explore, i))
             *row++ = (struct action){action->key,
                                      IN_HELP,
                                      {action->label.in[0], action->label.in[1]},
@@ -289,7 +291,7 @@ static const struct action *list_experiment_keys(const struct model *model)
 
 static const char *get_playback_key_label(const struct model *model, uint32_t scroll_most)
 {
-    const struct explore *explore = explore_of(model);
+    const struct explore *explore = explore_get_state(model);
     (void)scroll_most;
     if (explore->playback.is_playing)
         return tr(model->language, "pause", "일시 정지");
@@ -299,12 +301,12 @@ static const char *get_playback_key_label(const struct model *model, uint32_t sc
 /* A tour keeps the key line short. Everything is still in the help. */
 enum listing explore_get_optional_key_listing(const struct model *model)
 {
-    return explore_is_touring(explore_of(model)) ? IN_HELP : IF_ROOM;
+    return explore_is_touring(explore_get_state(model)) ? IN_HELP : IF_ROOM;
 }
 
 bool explore_can_undo(const struct model *model)
 {
-    return explore_of(model)->undo_count > 0;
+    return explore_get_state(model)->undo_count > 0;
 }
 
 static bool is_wide_enough_for_sandbox(const struct model *model)
@@ -314,17 +316,18 @@ static bool is_wide_enough_for_sandbox(const struct model *model)
 
 bool explore_has_next_step(const struct model *model)
 {
-    return explore_of(model)->host->go_next != NULL;
+    return explore_get_state(model)->host->go_next != NULL;
 }
 
 static enum listing get_skip_key_listing(const struct model *model)
 {
-    return explore_get_next_step(explore_of(model)).kind == EXPLORE_LEAVE ? IN_HELP : ON_LINE;
+    return explore_get_next_step(explore_get_state(model)).kind == EXPLORE_LEAVE ? IN_HELP
+                                                                                 : ON_LINE;
 }
 
 void explore_skip_to_next_step(struct model *model)
 {
-    explore_of(model)->host->go_next(model);
+    explore_get_state(model)->host->go_next(model);
 }
 
 /* Explore's runs are not the model's session, so commands are typed in the sandbox. */
@@ -342,13 +345,13 @@ void explore_open_phone_menu(struct model *model)
     model->scroll = 0;
 }
 
-unsigned explore_list_menu(const struct model *model, struct action rows[MENU_ROWS_MAX])
+unsigned explore_list_menu_items(const struct model *model, struct action rows[MENU_ROWS_MAX])
 {
-    const struct explore *explore = explore_of(model);
+    const struct explore *explore = explore_get_state(model);
     struct ui_button buttons[EXPLORE_BUTTONS];
     unsigned count = 0;
     if (explore->stepper)
-        return stepper_list_menu(model, rows);
+        return stepper_list_menu_items(model, rows);
     for (int i = 0, total = list_all_buttons(model, buttons); i < total; i++)
         rows[count++] =
             (struct action){buttons[i].key, .words = {buttons[i].label, buttons[i].label}};
@@ -367,7 +370,10 @@ unsigned explore_list_menu(const struct model *model, struct action rows[MENU_RO
 static const struct action no_keys[] = {{0}};
 
 static const struct action live_picture_keys[] = {
-    {"Enter", IN_HELP, {"press the main button", "다음 단계 실행"}, .call = explore_take_next_step},
+    {"Enter",
+     IN_HELP,
+     {"press the main button", "다음 단계 실행"},
+     .call = explore_press_main_button},
     {"Down",
      ON_LINE,
      {"another value", "다른 값"},
@@ -380,11 +386,11 @@ static const struct action live_picture_keys[] = {
     {"->",
      ON_LINE,
      {"other settings", "다른 설정"},
-     .step = explore_step_tab,
+     .step = explore_cycle_tab,
      .by = 1,
      .shown = "←→",
      .useful = has_other_tabs},
-    {"<-", UNLISTED, .step = explore_step_tab, .by = -1},
+    {"<-", UNLISTED, .step = explore_cycle_tab, .by = -1},
     {"E", IF_ROOM, {"type a value", "값 입력"}, .call = ask_for_number, .here = has_typed_value},
     {"Tab",
      IF_ROOM,

@@ -11,7 +11,7 @@ bool explore_is_touring(const struct explore *explore)
            explore->position.stop + 1 < explore->tour->stop_count;
 }
 
-const struct experiment_stop *explore_get_stop(const struct explore *explore)
+const struct experiment_stop *explore_get_tour_stop(const struct explore *explore)
 {
     if (explore->position.stop == EXPERIMENT_NONE)
         return NULL;
@@ -31,7 +31,8 @@ int explore_list_tabs(const struct explore *explore, int tabs[EXPERIMENT_CONTROL
     int count = 0;
     for (int i = 0; i < explore->experiment->control_count; i++)
         if (plan_has_control(explore->experiment, &explore->position.plan, i) &&
-            !set_has(explore->hidden.controls, i) && (!reached || set_has(reached->controls, i)))
+            !bitset_contains(explore->hidden.controls, i) &&
+            (!reached || bitset_contains(reached->controls, i)))
             tabs[count++] = i;
     return count;
 }
@@ -43,8 +44,8 @@ int explore_list_values(const struct explore *explore, int values[EXPERIMENT_VAL
     for (int i = 0; tab != EXPERIMENT_NONE && i < explore->experiment->controls[tab].value_count;
          i++)
         if (i == explore->position.plan.values[tab] ||
-            (!set_has(explore->hidden.values[tab], i) &&
-             (!reached || set_has(reached->values[tab], i))))
+            (!bitset_contains(explore->hidden.values[tab], i) &&
+             (!reached || bitset_contains(reached->values[tab], i))))
             values[count++] = i;
     return count;
 }
@@ -54,14 +55,14 @@ int explore_list_measures(const struct explore *explore, int tab, int measures[E
     const struct experiment *experiment = explore->experiment;
     int count = 0;
     for (int i = 0; i < experiment->measure_count; i++)
-        if (!set_has(explore->hidden.measures, i) &&
+        if (!bitset_contains(explore->hidden.measures, i) &&
             plan_meets_filter(experiment, &explore->position.plan, tab,
                               &experiment->measures[i].when))
             measures[count++] = i;
     return count;
 }
 
-bool explore_withholds_value(const struct explore *explore, int value)
+bool explore_is_value_withheld(const struct explore *explore, int value)
 {
     int tab = explore->position.tab;
     if (!explore_is_touring(explore) || value == explore->position.plan.values[tab])
@@ -70,18 +71,18 @@ bool explore_withholds_value(const struct explore *explore, int value)
     return stop->next_control == tab && stop->next_value == value;
 }
 
-bool explore_shows_action(const struct explore *explore, int action)
+bool explore_is_action_visible(const struct explore *explore, int action)
 {
     const struct experiment_mask *reached = get_tour_visibility_mask(explore);
-    return !set_has(explore->hidden.actions, action) &&
-           (!reached || set_has(reached->actions, action)) &&
+    return !bitset_contains(explore->hidden.actions, action) &&
+           (!reached || bitset_contains(reached->actions, action)) &&
            plan_meets_filter(explore->experiment, &explore->position.plan, EXPERIMENT_NONE,
                              &explore->experiment->actions[action].when);
 }
 
-bool explore_offers_action(const struct explore *explore, int action)
+bool explore_is_action_available(const struct explore *explore, int action)
 {
-    return explore_shows_action(explore, action) &&
+    return explore_is_action_visible(explore, action) &&
            explore->position.plan.fault_count < EXPERIMENT_FAULTS &&
            playback_get_clock_ns(&explore->playback) <= explore->experiment->length_ns &&
            playback_allows_action(&explore->playback, action);
@@ -139,11 +140,12 @@ struct explore_step explore_get_next_step(const struct explore *explore)
     int values[EXPERIMENT_VALUES], tabs[EXPERIMENT_CONTROLS];
     if (explore_is_touring(explore))
         return (struct explore_step){
-            explore_get_stop(explore) ? EXPLORE_NEXT_STOP : EXPLORE_BACK_TO_TOUR, 0};
+            explore_get_tour_stop(explore) ? EXPLORE_NEXT_STOP : EXPLORE_BACK_TO_TOUR, 0};
     if (explore->host->go_next && position->stop != EXPERIMENT_NONE)
         return (struct explore_step){EXPLORE_LEAVE, 0};
     for (int i = 0; !position->plan.fault_count && i < experiment->action_count; i++)
-        if (!set_has(experiment->later.actions, i) && explore_offers_action(explore, i))
+        if (!bitset_contains(experiment->later.actions, i) &&
+            explore_is_action_available(explore, i))
             return (struct explore_step){EXPLORE_NEXT_FAULT, i};
     int value_count = explore_list_values(explore, values);
     if (value_count && experiment->controls[position->tab].values[values[value_count - 1]].is_typed)

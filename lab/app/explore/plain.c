@@ -27,7 +27,7 @@ static void append_table_cell(struct text *to, const struct explore *explore, in
     else if (measure == EXPERIMENT_NONE)
         explore_append_value_label(&cell, experiment, &explore->position.plan, tab, value,
                                    language);
-    else if (explore_withholds_value(explore, value))
+    else if (explore_is_value_withheld(explore, value))
         text_add(&cell, "?");
     else
         explore_append_figure(&cell, experiment, explore_get_row(explore, value),
@@ -42,8 +42,8 @@ static void append_row_note(struct text *to, const struct explore *explore, int 
     char note[EXPLORE_TEXT_BYTES] = "";
     if (row && row->result.error.id)
         experiment_append_error(&TEXT(note), explore->experiment, &row->result.error, language);
-    else if (!explore_withholds_value(explore, value))
-        explore_append_skipped(&TEXT(note), explore->experiment, row, language);
+    else if (!explore_is_value_withheld(explore, value))
+        explore_append_skipped_faults(&TEXT(note), explore->experiment, row, language);
     if (note[0])
         text_printf(to, "   (%s)", note);
 }
@@ -108,29 +108,29 @@ static void append_caption_and_table(struct text *to, const struct model *model,
                                      bool follows_picture)
 {
     struct explore_caption caption;
-    explore_make_caption(&caption, explore_of(model), follows_picture, model->language);
+    explore_make_caption(&caption, explore_get_state(model), follows_picture, model->language);
     lesson_plain(to, caption.headline, caption.headline + strlen(caption.headline));
     text_add(to, caption.detail[0] ? " " : "");
     lesson_plain(to, caption.detail, caption.detail + strlen(caption.detail));
     text_add(to, "\n");
-    explore_append_table(to, explore_of(model), model->language);
+    explore_append_table(to, explore_get_state(model), model->language);
 }
 
 static void append_main_button(struct text *to, const struct model *model)
 {
     char label[EXPLORE_LABEL_BYTES] = "";
-    explore_append_main_label(&TEXT(label), explore_of(model), model->language);
+    explore_append_main_button_label(&TEXT(label), explore_get_state(model), model->language);
     text_add(to, "Enter: ");
     lesson_plain(to, label, label + strlen(label));
     text_add(to, "\n");
 }
 
-void explore_describe(const struct model *model, struct text *to)
+void explore_describe_screen(const struct model *model, struct text *to)
 {
-    if (!explore_of(model)->experiment)
+    if (!explore_get_state(model)->experiment)
         return;
-    if (explore_of(model)->stepper) {
-        stepper_describe(model, to);
+    if (explore_get_state(model)->stepper) {
+        stepper_describe_screen(model, to);
         return;
     }
     append_caption_and_table(to, model, true);
@@ -141,14 +141,14 @@ void explore_describe(const struct model *model, struct text *to)
 
 void explore_append_settings(struct text *to, const struct model *model)
 {
-    const struct explore *explore = explore_of(model);
+    const struct explore *explore = explore_get_state(model);
     const struct experiment *experiment = explore->experiment;
     int tabs[EXPERIMENT_CONTROLS], count = explore_list_tabs(explore, tabs);
     for (int i = 0; i < count; i++) {
         const struct experiment_control *control = &experiment->controls[tabs[i]];
         text_printf(to, "  %s=", control->name);
         for (int value = 0, listed = 0; value < control->value_count; value++)
-            if (!set_has(explore->hidden.values[tabs[i]], value))
+            if (!bitset_contains(explore->hidden.values[tabs[i]], value))
                 text_printf(to, "%s%s", listed++ ? "|" : "", control->values[value].name);
         text_printf(to, "  %s\n", control->label.in[model->language]);
     }
@@ -156,23 +156,23 @@ void explore_append_settings(struct text *to, const struct model *model)
 
 static void append_settings_and_faults(struct text *to, const struct model *model)
 {
-    const struct explore *explore = explore_of(model);
+    const struct explore *explore = explore_get_state(model);
     const struct experiment *experiment = explore->experiment;
     explore_append_settings(to, model);
     for (int i = 0; i < experiment->action_count; i++)
-        if (explore_shows_action(explore, i))
+        if (explore_is_action_visible(explore, i))
             text_printf(to, "  %s  %s\n", experiment->actions[i].key,
                         experiment->actions[i].label.in[model->language]);
 }
 
 static void print_explore_state(struct model *model, bool lists_choices)
 {
-    struct explore *explore = explore_of(model);
+    struct explore *explore = explore_get_state(model);
     char words[TABLE_BYTES] = "\n", run[LINE_BYTES] = "";
     struct text text = {words, sizeof words, 1, false};
-    while (explore_rows_work(&explore->rows))
+    while (explore_rows_compute_slice(&explore->rows))
         continue;
-    plan_append_words(&TEXT(run), explore->experiment, &explore->position.plan, ' ');
+    plan_append_settings_and_faults(&TEXT(run), explore->experiment, &explore->position.plan, ' ');
     if (run[0])
         text_printf(&text, "[%s]\n", run + 1);
     append_caption_and_table(&text, model, false);
@@ -185,13 +185,13 @@ static void print_explore_state(struct model *model, bool lists_choices)
 /* No clock runs here, so a fault without a time comes where the previous run ended. */
 static void add_fault_at_end_of_run(struct model *model, int action)
 {
-    const struct explore *explore = explore_of(model);
+    const struct explore *explore = explore_get_state(model);
     struct explore_position next = explore->position;
     uint64_t time_ns = plan_get_end_ns(explore->experiment, &next.plan);
     if (explore_get_picture(explore)->has_time_axis)
         time_ns = 0;
     if (time_ns <= explore->experiment->length_ns && plan_add_fault(&next.plan, action, time_ns))
-        explore_move(model, &next);
+        explore_move_to_position(model, &next);
     else
         puts(tr(model->language, "This run has no room for another fault. Type R to start over.",
                 "이 실행에는 장애를 더 넣을 수 없습니다. R을 입력해 처음부터 시작하세요."));
@@ -203,20 +203,20 @@ static bool uses_hidden_setting_or_fault(const struct explore *explore,
 {
     const struct experiment_mask *hidden = &explore->hidden;
     bool reveals =
-        position->tab != explore->position.tab && set_has(hidden->controls, position->tab);
+        position->tab != explore->position.tab && bitset_contains(hidden->controls, position->tab);
     for (int i = 0; i < explore->experiment->control_count; i++)
-        reveals |=
-            position->plan.values[i] != explore->position.plan.values[i] &&
-            (set_has(hidden->controls, i) || set_has(hidden->values[i], position->plan.values[i]));
+        reveals |= position->plan.values[i] != explore->position.plan.values[i] &&
+                   (bitset_contains(hidden->controls, i) ||
+                    bitset_contains(hidden->values[i], position->plan.values[i]));
     for (int i = 0; i < position->plan.fault_count; i++)
-        reveals |= set_has(hidden->actions, position->plan.faults[i].action);
+        reveals |= bitset_contains(hidden->actions, position->plan.faults[i].action);
     return reveals;
 }
 
 /* Each word is `SETTING=VALUE`, `KEY@TIME`, or the name of the setting to compare. */
 static bool apply_typed_arguments(struct model *model, const char *line)
 {
-    const struct explore *explore = explore_of(model);
+    const struct explore *explore = explore_get_state(model);
     const struct experiment *experiment = explore->experiment;
     struct explore_position next = explore->position;
     struct command words;
@@ -226,8 +226,9 @@ static bool apply_typed_arguments(struct model *model, const char *line)
     next.order[0] = 0;
     for (unsigned i = 0; valid && i < words.count; i++) {
         int control = experiment_find_control(experiment, command_word(&words, i));
-        valid = control != EXPERIMENT_NONE ||
-                explore_apply_word(&next, experiment, command_word(&words, i), &control, &error);
+        valid =
+            control != EXPERIMENT_NONE ||
+            explore_apply_argument(&next, experiment, command_word(&words, i), &control, &error);
         next.tab = control == EXPERIMENT_NONE ? next.tab : control;
     }
     if (valid && next.tab != EXPERIMENT_NONE && !plan_has_control(experiment, &next.plan, next.tab))
@@ -240,17 +241,17 @@ static bool apply_typed_arguments(struct model *model, const char *line)
         puts(PRINTABLE(why));
         return false;
     }
-    explore_move(model, &next);
+    explore_move_to_position(model, &next);
     return true;
 }
 
-bool explore_run_common_line(struct model *model, const char *line)
+bool explore_run_common_command(struct model *model, const char *line)
 {
-    const struct explore *explore = explore_of(model);
+    const struct explore *explore = explore_get_state(model);
     if (strcmp(line, "u") == 0) {
         explore_undo(model);
     } else if (strcmp(line, "T") == 0 && explore->tour) {
-        explore_go_to_stop(model, 0);
+        explore_go_to_tour_stop(model, 0);
     } else if (strcmp(line, "]") == 0 && explore->host->go_next) {
         explore->host->go_next(model);
     } else if (strcmp(line, "y") == 0) {
@@ -267,28 +268,28 @@ bool explore_run_common_line(struct model *model, const char *line)
 /* Returns true if the state has to be printed again. */
 static bool run_explore_input_line(struct model *model, const char *line)
 {
-    struct explore *explore = explore_of(model);
+    struct explore *explore = explore_get_state(model);
     struct explore_step step = explore_get_next_step(explore);
     int action = experiment_find_action(explore->experiment, line);
     if (!line[0] && step.kind == EXPLORE_NEXT_FAULT)
         add_fault_at_end_of_run(model, step.index);
     else if (!line[0])
-        explore_take_next_step(model);
-    else if (action != EXPERIMENT_NONE && explore_shows_action(explore, action))
+        explore_press_main_button(model);
+    else if (action != EXPERIMENT_NONE && explore_is_action_visible(explore, action))
         add_fault_at_end_of_run(model, action);
     else if (strcmp(line, "R") == 0)
         explore_start_over(model);
     else
-        return explore_run_common_line(model, line);
+        return explore_run_common_command(model, line);
     return true;
 }
 
-enum plain_way explore_run_plain(struct model *model)
+enum plain_way explore_run_plain_mode(struct model *model)
 {
-    const struct explore *explore = explore_of(model);
+    const struct explore *explore = explore_get_state(model);
     char line[LINE_BYTES];
     if (explore->stepper)
-        return stepper_run_plain(model);
+        return stepper_run_plain_mode(model);
     unsigned offers = PLAIN_AT_EXPLORE | PLAIN_TEXT |
                       (explore->host->go_next ? PLAIN_BEFORE_GUESS : 0) |
                       (explore->tour ? PLAIN_HAS_TOUR : 0);

@@ -49,7 +49,7 @@ static void snapshot_if_worst_moment(void *user)
     playback->worst_actions = 0;
     for (int i = 0; i < experiment->action_count; i++)
         if (experiment_run_allows_action(&playback->run, i))
-            playback->worst_actions |= set_of_one(i);
+            playback->worst_actions |= bitset_make_single(i);
 }
 
 const struct trial_snapshot *playback_get_snapshot(const struct playback *playback)
@@ -90,7 +90,7 @@ void playback_restart(struct playback *playback, const struct experiment *experi
     playback->is_playing = playback->frame_is_due = true;
 }
 
-void playback_sweep(struct playback *playback, uint64_t to_ns)
+void playback_fast_forward(struct playback *playback, uint64_t to_ns)
 {
     playback->sweep_to_ns = to_ns;
     playback->sweep_speed =
@@ -153,7 +153,7 @@ static void stop_or_loop_playback(struct playback *playback, const struct playba
 
 /* --- Time ------------------------------------------------------------------------------------- */
 
-bool playback_is_behind(const struct playback *playback)
+bool playback_is_behind_clock(const struct playback *playback)
 {
     const struct experiment_run *run = &playback->run;
     if (!playback->experiment || run->result.error.id)
@@ -163,8 +163,8 @@ bool playback_is_behind(const struct playback *playback)
             run->plan.faults[run->next_fault].time_ns <= playback->goal_ns);
 }
 
-bool playback_pass_time(struct playback *playback, const struct playback_course *course,
-                        uint64_t elapsed_ns)
+bool playback_advance_clock(struct playback *playback, const struct playback_course *course,
+                            uint64_t elapsed_ns)
 {
     uint64_t now_ns = get_session_time_ns(playback);
     if (!playback->is_playing || now_ns < playback->hidden_until_ns)
@@ -180,14 +180,14 @@ bool playback_pass_time(struct playback *playback, const struct playback_course 
     playback->since_frame_ns += elapsed_ns;
     /* A run that has not reached its goal within a whole frame shows where it is. */
     bool is_late = playback->frame_is_due && playback->frame && now_ns > 0 &&
-                   playback_is_behind(playback) && playback->since_frame_ns > elapsed_ns;
+                   playback_is_behind_clock(playback) && playback->since_frame_ns > elapsed_ns;
     if (is_late)
         capture_playback_frame(playback);
     playback->frame_is_due |= playback->since_frame_ns >= (sweeps ? SWEEP_FRAME_NS : FRAME_NS);
     return is_late;
 }
 
-bool playback_work(struct playback *playback, const struct playback_course *course)
+bool playback_simulate_slice(struct playback *playback, const struct playback_course *course)
 {
     struct experiment_run *run = &playback->run;
     int faults = run->next_fault;
@@ -201,7 +201,7 @@ bool playback_work(struct playback *playback, const struct playback_course *cour
         return true;
     }
     playback->frame_is_due |= run->next_fault != faults;
-    if (!arrived || playback_is_behind(playback)) {
+    if (!arrived || playback_is_behind_clock(playback)) {
         /* A replay shows its start at once, because a heavy run takes long to reach its goal. */
         bool shows_start =
             !playback->has_frame && !playback->hidden_until_ns && get_session_time_ns(playback) > 0;
@@ -228,7 +228,7 @@ uint64_t playback_get_clock_ns(const struct playback *playback)
     return max_u64(playback->goal_ns, playback->sweep_to_ns);
 }
 
-bool playback_has_arrived(const struct playback *playback)
+bool playback_has_reached_last_fault(const struct playback *playback)
 {
     return playback->run.result.error.id ||
            (playback->has_frame && playback->run.next_fault == playback->plan.fault_count &&
@@ -240,7 +240,7 @@ bool playback_allows_action(const struct playback *playback, int action)
     const struct experiment *experiment = playback->experiment;
     assert(action >= 0 && action < EXPERIMENT_ACTIONS);
     if (playback->shows_worst)
-        return set_has(playback->worst_actions, action);
+        return bitset_contains(playback->worst_actions, action);
     if (playback->run.result.error.id || playback->run.next_fault < playback->plan.fault_count)
         return false;
     if (!playback->run.session)

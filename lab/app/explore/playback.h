@@ -44,23 +44,23 @@ void playback_restart(struct playback *playback, const struct experiment *experi
                       const struct experiment_plan *plan, unsigned records,
                       uint64_t hidden_until_ns);
 /* Makes the run reach this time within about a second. */
-void playback_sweep(struct playback *playback, uint64_t to_ns);
+void playback_fast_forward(struct playback *playback, uint64_t to_ns);
 /* Plays on from the moment that is shown. The plan may have further faults from that moment on. */
 void playback_continue(struct playback *playback, const struct experiment_plan *plan);
 void playback_close(struct playback *playback);
 
 /* These two return true if the picture has changed. */
-bool playback_pass_time(struct playback *playback, const struct playback_course *course,
-                        uint64_t elapsed_ns);
-bool playback_work(struct playback *playback, const struct playback_course *course);
-bool playback_is_behind(const struct playback *playback); /* There is work to do. */
+bool playback_advance_clock(struct playback *playback, const struct playback_course *course,
+                            uint64_t elapsed_ns);
+bool playback_simulate_slice(struct playback *playback, const struct playback_course *course);
+bool playback_is_behind_clock(const struct playback *playback); /* There is work to do. */
 
 /* Returns NULL before the first frame. */
 const struct trial_snapshot *playback_get_snapshot(const struct playback *playback);
 /* The moment that is shown, or that the run is about to reach. */
 uint64_t playback_get_clock_ns(const struct playback *playback);
 /* Whether the picture shows this run at or after its last fault. */
-bool playback_has_arrived(const struct playback *playback);
+bool playback_has_reached_last_fault(const struct playback *playback);
 /* Whether the action could happen at the moment that is shown. */
 bool playback_allows_action(const struct playback *playback, int action);
 

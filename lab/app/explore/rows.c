@@ -79,7 +79,7 @@ static void mark_degraded_samples(struct explore_row *row, bool more_is_better)
             more_is_better ? row->samples[i] < usual / 2 : row->samples[i] / 2 > usual;
 }
 
-bool explore_strips_writes_at_risk(const struct experiment *experiment)
+bool explore_strip_shows_writes_at_risk(const struct experiment *experiment)
 {
     return experiment->strip != EXPERIMENT_NONE &&
            (metric_name_of(experiment->probes[experiment->strip].metric).flags & METRIC_AT_RISK);
@@ -91,7 +91,7 @@ static void mark_destroyed_samples(struct row_worker *worker)
     if (experiment->strip == EXPERIMENT_NONE || !worker->row->plan.fault_count)
         return;
     struct metric_name metric = metric_name_of(experiment->probes[experiment->strip].metric);
-    if (explore_strips_writes_at_risk(experiment))
+    if (explore_strip_shows_writes_at_risk(experiment))
         mark_lost_writes(worker);
     else
         mark_degraded_samples(worker->row, metric.sense == SENSE_BENEFIT);
@@ -165,7 +165,7 @@ static bool store_row_result(void *table, void *state)
     struct row_worker *worker = state;
     (void)table;
     assert(worker->row->state == EXPLORE_ROW_RUNNING);
-    experiment_run_measure(&worker->run);
+    experiment_run_measure_results(&worker->run);
     worker->row->result = worker->run.result;
     if (!worker->run.result.error.id)
         mark_destroyed_samples(worker);
@@ -243,7 +243,7 @@ bool explore_rows_are_busy(const struct explore_rows *rows)
     return false;
 }
 
-bool explore_rows_work(struct explore_rows *rows)
+bool explore_rows_compute_slice(struct explore_rows *rows)
 {
     static const struct runner_ops ops = {.worker_bytes = sizeof(struct row_worker),
                                           .start = start_next_queued_row,

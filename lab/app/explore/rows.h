@@ -45,11 +45,11 @@ const struct explore_row *explore_rows_find(const struct explore_rows *rows,
                                             const struct experiment_plan *plan);
 bool explore_rows_are_busy(const struct explore_rows *rows);
 /* Does a few milliseconds of work, and returns false if all requested rows were done already. */
-bool explore_rows_work(struct explore_rows *rows);
+bool explore_rows_compute_slice(struct explore_rows *rows);
 void explore_rows_clear(struct explore_rows *rows);
 
 /* Whether the strip counts writes at risk, of which red marks those that a fault destroyed. */
-bool explore_strips_writes_at_risk(const struct experiment *experiment);
+bool explore_strip_shows_writes_at_risk(const struct experiment *experiment);
 
 static inline bool explore_row_has_figures(const struct explore_row *row)
 {

@@ -10,51 +10,52 @@
 
 #define ORDER_WORD "order="
 
-bool explore_apply_word(struct explore_position *position, const struct experiment *experiment,
-                        const char *word, int *control, struct error *error)
+bool explore_apply_argument(struct explore_position *position, const struct experiment *experiment,
+                            const char *word, int *control, struct error *error)
 {
     *control = EXPERIMENT_NONE;
     if (!experiment_is_stepper(experiment))
-        return plan_apply_word(experiment, &position->plan, word, control, error);
+        return plan_apply_setting_or_fault(experiment, &position->plan, word, control, error);
     if (strncmp(word, ORDER_WORD, strlen(ORDER_WORD)) == 0)
-        return experiment_read_order(experiment, word + strlen(ORDER_WORD), position->order, error);
+        return experiment_parse_execution_order(experiment, word + strlen(ORDER_WORD),
+                                                position->order, error);
     if (strchr(word, '@'))
         return error_set(error, ERROR_RACE_UNSUPPORTED, 0, word);
-    return plan_apply_word(experiment, &position->plan, word, control, error);
+    return plan_apply_setting_or_fault(experiment, &position->plan, word, control, error);
 }
 
 static void append_position_arguments(struct text *to, const struct explore *explore,
                                       char separator)
 {
-    plan_append_words(to, explore->experiment, &explore->position.plan, separator);
+    plan_append_settings_and_faults(to, explore->experiment, &explore->position.plan, separator);
     if (!explore->position.order[0] || explore->position.uses_edits)
         return;
     text_printf(to, "%c" ORDER_WORD, separator);
     stepper_append_order(to, explore->position.order);
 }
 
-bool explore_read_position(struct explore_position *position, const struct experiment *experiment,
-                           const char *const *words, int count, const char *compared,
-                           struct error *error)
+bool explore_parse_position(struct explore_position *position, const struct experiment *experiment,
+                            const char *const *words, int count, const char *compared,
+                            struct error *error)
 {
     uint32_t chosen = 0;
     *position = (struct explore_position){.plan = experiment->defaults,
                                           .tab = experiment->control_count ? 0 : EXPERIMENT_NONE,
                                           .stop = EXPERIMENT_NONE};
     for (int i = 0, control; i < count; i++) {
-        if (!explore_apply_word(position, experiment, words[i], &control, error))
+        if (!explore_apply_argument(position, experiment, words[i], &control, error))
             return false;
-        chosen |= control == EXPERIMENT_NONE ? 0 : set_of_one(control);
+        chosen |= control == EXPERIMENT_NONE ? 0 : bitset_make_single(control);
     }
-    if (compared && (position->tab = plan_read_control(experiment, compared, error)) < 0)
+    if (compared && (position->tab = plan_parse_control_name(experiment, compared, error)) < 0)
         return false;
     /* A setting that is named but would have no effect brings the value that it depends on. */
     const struct experiment_plan named = position->plan;
     for (int i = 0; i < experiment->control_count; i++)
-        if (i == position->tab || set_has(chosen, i))
-            plan_meet_filter(experiment, &position->plan, &experiment->controls[i].when);
+        if (i == position->tab || bitset_contains(chosen, i))
+            plan_adjust_to_meet_filter(experiment, &position->plan, &experiment->controls[i].when);
     for (int i = 0; i < experiment->control_count; i++)
-        if (set_has(chosen, i))
+        if (bitset_contains(chosen, i))
             position->plan.values[i] = named.values[i];
     if (position->tab != EXPERIMENT_NONE &&
         !plan_has_control(experiment, &position->plan, position->tab))
@@ -104,7 +105,7 @@ bool explore_append_link(struct text *to, const struct explore *explore)
 
 void explore_copy_link(struct model *model)
 {
-    const struct explore *explore = explore_of(model);
+    const struct explore *explore = explore_get_state(model);
     char words[2 * PLACE_BYTES] = "";
     struct text text = TEXT(words);
     if (explore->position.uses_edits) {
@@ -133,14 +134,14 @@ void explore_copy_link(struct model *model)
 static struct kept_picture capture_picture_for_sandbox(const struct model *model)
 {
     static struct stage stage; /* It is too large for the stack. */
-    explore_take_stage(&stage, model);
-    return (struct kept_picture){explore_get_picture(explore_of(model)), stage.unit,
+    explore_fill_picture_stage(&stage, model);
+    return (struct kept_picture){explore_get_picture(explore_get_state(model)), stage.unit,
                                  .exploring = true, stage.span_ns, stage.max_at_risk};
 }
 
 void explore_open_sandbox(struct model *model)
 {
-    struct explore *explore = explore_of(model);
+    struct explore *explore = explore_get_state(model);
     const struct explore_row *row = explore_get_selected_row(explore);
     /* Only a run that has passed its faults knows which of them it skips. */
     const struct experiment_result result = {.skipped = explore_row_has_figures(row)
@@ -154,7 +155,7 @@ void explore_open_sandbox(struct model *model)
     free(script);
     if (explore_is_shown(model) || !model->session)
         return;
-    sandbox_keep_picture(model, &kept);
+    sandbox_inherit_picture(model, &kept);
     drive_play(model, model->slices);
     drive_skip(model, clock_ns);
 }

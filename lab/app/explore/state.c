@@ -10,7 +10,7 @@
 #define CLIP_NS       (3 * SECOND_NS) /* The wall time in which a picture with a time axis plays. */
 #define FAULT_STEP_NS (100 * MS_NS)   /* A fault's time is rounded up, so that links stay short. */
 
-struct explore *explore_of(const struct model *model)
+struct explore *explore_get_state(const struct model *model)
 {
     static const struct state_type type = {sizeof(struct explore)};
     return model_state(model, &type);
@@ -23,7 +23,7 @@ static int add_plan_for_each_value(struct experiment_plan *plans, const struct e
 {
     int count = 0;
     for (int i = 0; i < explore->experiment->controls[control].value_count; i++) {
-        if (!set_has(values, i))
+        if (!bitset_contains(values, i))
             continue;
         plans[count] = explore->position.plan;
         plans[count++].values[control] = (uint8_t)i;
@@ -33,7 +33,7 @@ static int add_plan_for_each_value(struct experiment_plan *plans, const struct e
 
 void explore_request_rows(struct explore *explore)
 {
-    const struct experiment_stop *stop = explore_get_stop(explore);
+    const struct experiment_stop *stop = explore_get_tour_stop(explore);
     struct experiment_plan plans[EXPLORE_WANTED_ROWS] = {explore->position.plan};
     int tab = explore->is_preview ? EXPERIMENT_NONE : explore->position.tab, count = 1;
     /* A stop's sentence may quote the rows of its setting, whichever tab is selected. */
@@ -54,7 +54,7 @@ static struct playback_course get_playback_course(const struct explore *explore)
 {
     const struct experiment *experiment = explore->experiment;
     const struct experiment_plan *plan = &explore->position.plan;
-    const struct experiment_stop *stop = explore_get_stop(explore);
+    const struct experiment_stop *stop = explore_get_tour_stop(explore);
     double speed = (double)experiment->speed / 1000;
     if (explore_get_picture(explore)->has_time_axis) {
         const struct explore_row *row = explore_get_selected_row(explore);
@@ -96,9 +96,9 @@ static void replay_plan(struct explore *explore, uint64_t clock_ns)
     playback_restart(&explore->playback, experiment, plan, get_picture_record_flags(explore),
                      skips_warm_up ? experiment->warm_up_ns : 0);
     if (!is_clip)
-        playback_sweep(&explore->playback, plan->fault_count
-                                               ? plan->faults[0].time_ns
-                                               : min_u64(clock_ns, experiment->length_ns));
+        playback_fast_forward(&explore->playback, plan->fault_count
+                                                      ? plan->faults[0].time_ns
+                                                      : min_u64(clock_ns, experiment->length_ns));
 }
 
 /* Whether the plan only adds faults that the live run has not passed yet. */
@@ -127,19 +127,19 @@ static void ensure_visible_tab_selected(struct explore *explore)
 
 static void set_stepper_position(struct model *model, const struct explore_position *position)
 {
-    struct explore *explore = explore_of(model);
+    struct explore *explore = explore_get_state(model);
     bool enters_stop = position->stop != explore->position.stop ||
-                       (!explore_get_stop(explore) && position->stop != EXPERIMENT_NONE);
+                       (!explore_get_tour_stop(explore) && position->stop != EXPERIMENT_NONE);
     explore->position = *position;
     ensure_visible_tab_selected(explore);
-    stepper_follow_position(explore, enters_stop);
+    stepper_sync_with_position(explore, enters_stop);
     model->redraw = true;
 }
 
 static void set_picture_position(struct model *model, const struct explore_position *position,
                                  uint64_t clock_ns)
 {
-    struct explore *explore = explore_of(model);
+    struct explore *explore = explore_get_state(model);
     struct playback *playback = &explore->playback;
     const struct explore_row *row = explore_get_selected_row(explore);
     /* The picture compares with the previous run only if the table still shows that run. */
@@ -164,7 +164,7 @@ static void set_picture_position(struct model *model, const struct explore_posit
         uint64_t fault_ns = plan->faults[playback->plan.fault_count].time_ns;
         explore->plays_on = false;
         playback_continue(playback, plan);
-        playback_sweep(playback, fault_ns);
+        playback_fast_forward(playback, fault_ns);
     } else {
         replay_plan(explore, clock_ns);
     }
@@ -173,7 +173,7 @@ static void set_picture_position(struct model *model, const struct explore_posit
 static void set_position(struct model *model, const struct explore_position *position,
                          uint64_t clock_ns)
 {
-    if (explore_of(model)->stepper)
+    if (explore_get_state(model)->stepper)
         set_stepper_position(model, position);
     else
         set_picture_position(model, position, clock_ns);
@@ -196,9 +196,9 @@ static void push_undo_position(struct explore *explore)
     explore->undo[explore->undo_count++] = explore->position;
 }
 
-void explore_move(struct model *model, const struct explore_position *position)
+void explore_move_to_position(struct model *model, const struct explore_position *position)
 {
-    struct explore *explore = explore_of(model);
+    struct explore *explore = explore_get_state(model);
     struct explore_position next = *position;
     /* Doing by hand what the tour's button would have done counts as pressing it. */
     if (explore_is_touring(explore) && next.stop == explore->position.stop &&
@@ -212,24 +212,25 @@ void explore_move(struct model *model, const struct explore_position *position)
 
 void explore_choose_value(struct model *model, int value)
 {
-    struct explore_position next = explore_of(model)->position;
+    struct explore_position next = explore_get_state(model)->position;
     assert(next.tab != EXPERIMENT_NONE);
-    assert(value >= 0 && value < explore_of(model)->experiment->controls[next.tab].value_count);
+    assert(value >= 0 &&
+           value < explore_get_state(model)->experiment->controls[next.tab].value_count);
     next.plan.values[next.tab] = (uint8_t)value;
-    explore_move(model, &next);
+    explore_move_to_position(model, &next);
 }
 
 void explore_select_tab(struct model *model, int tab)
 {
-    struct explore_position next = explore_of(model)->position;
-    assert(tab >= 0 && tab < explore_of(model)->experiment->control_count);
+    struct explore_position next = explore_get_state(model)->position;
+    assert(tab >= 0 && tab < explore_get_state(model)->experiment->control_count);
     next.tab = tab;
-    set_position(model, &next, playback_get_clock_ns(&explore_of(model)->playback));
+    set_position(model, &next, playback_get_clock_ns(&explore_get_state(model)->playback));
 }
 
 void explore_add_fault(struct model *model, int action)
 {
-    struct explore *explore = explore_of(model);
+    struct explore *explore = explore_get_state(model);
     struct explore_position next = explore->position;
     bool is_clip = explore_get_picture(explore)->has_time_axis;
     uint64_t step_ns = is_clip || explore->experiment->speed < 1000 ? MS_NS : FAULT_STEP_NS;
@@ -239,21 +240,21 @@ void explore_add_fault(struct model *model, int action)
     if (is_clip && !explore->playback.is_playing && time_ns >= explore_get_timeline_end_ns(explore))
         time_ns = 0;
     if (plan_add_fault(&next.plan, action, time_ns))
-        explore_move(model, &next);
+        explore_move_to_position(model, &next);
 }
 
 void explore_replay(struct model *model)
 {
-    replay_plan(explore_of(model), 0);
+    replay_plan(explore_get_state(model), 0);
 }
 
 void explore_start_over(struct model *model)
 {
-    struct explore *explore = explore_of(model);
+    struct explore *explore = explore_get_state(model);
     struct explore_position next = explore->position;
     next.plan.fault_count = 0;
     if (explore->position.plan.fault_count)
-        explore_move(model, &next);
+        explore_move_to_position(model, &next);
     else
         replay_plan(explore, 0);
 }
@@ -261,7 +262,7 @@ void explore_start_over(struct model *model)
 /* Without its fault, the run continues from the moment at which that fault had happened. */
 void explore_undo(struct model *model)
 {
-    struct explore *explore = explore_of(model);
+    struct explore *explore = explore_get_state(model);
     const struct experiment_plan *plan = &explore->position.plan;
     if (!explore->undo_count)
         return;
@@ -271,15 +272,15 @@ void explore_undo(struct model *model)
                                    : playback_get_clock_ns(&explore->playback));
 }
 
-void explore_go_to_stop(struct model *model, int stop)
+void explore_go_to_tour_stop(struct model *model, int stop)
 {
-    const struct explore_position position = get_tour_stop_position(explore_of(model), stop);
-    explore_move(model, &position);
+    const struct explore_position position = get_tour_stop_position(explore_get_state(model), stop);
+    explore_move_to_position(model, &position);
 }
 
 void explore_toggle_playback(struct model *model)
 {
-    struct explore *explore = explore_of(model);
+    struct explore *explore = explore_get_state(model);
     struct playback *playback = &explore->playback;
     uint64_t stop_ns = get_playback_course(explore).stop_ns,
              clock_ns = playback_get_clock_ns(playback);
@@ -299,7 +300,7 @@ void explore_toggle_playback(struct model *model)
 
 void explore_close(struct model *model)
 {
-    struct explore *explore = explore_of(model);
+    struct explore *explore = explore_get_state(model);
     if (!explore->experiment)
         return;
     playback_close(&explore->playback);
@@ -312,7 +313,7 @@ void explore_close(struct model *model)
 void explore_open(struct model *model, struct experiment *experiment,
                   const struct explore_options *options)
 {
-    struct explore *explore = explore_of(model);
+    struct explore *explore = explore_get_state(model);
     explore_close(model);
     explore->experiment = experiment;
     explore->host = options->host;
@@ -327,7 +328,7 @@ void explore_open(struct model *model, struct experiment *experiment,
     ensure_visible_tab_selected(explore);
     model->redraw = true;
     if (experiment_is_stepper(experiment)) {
-        stepper_follow_position(explore, true);
+        stepper_sync_with_position(explore, true);
         return;
     }
     explore_request_rows(explore);
@@ -336,7 +337,7 @@ void explore_open(struct model *model, struct experiment *experiment,
 
 void explore_suspend(struct model *model)
 {
-    struct explore *explore = explore_of(model);
+    struct explore *explore = explore_get_state(model);
     playback_close(&explore->playback);
     explore_rows_clear(&explore->rows);
     explore->is_suspended = true;
@@ -344,7 +345,7 @@ void explore_suspend(struct model *model)
 
 bool explore_resume(struct model *model)
 {
-    struct explore *explore = explore_of(model);
+    struct explore *explore = explore_get_state(model);
     if (!explore->is_suspended)
         return false;
     explore->is_suspended = false;
@@ -356,17 +357,17 @@ bool explore_resume(struct model *model)
 /* Another system has opened, which ends Explore unless Explore itself has opened it. */
 static void close_unless_suspended(struct model *model)
 {
-    if (!explore_of(model)->is_suspended)
+    if (!explore_get_state(model)->is_suspended)
         explore_close(model);
 }
 
-void explore_become_preview(struct model *model)
+void explore_enter_preview_mode(struct model *model)
 {
-    explore_of(model)->is_preview = true;
-    if (explore_of(model)->stepper)
-        stepper_follow_position(explore_of(model), true);
+    explore_get_state(model)->is_preview = true;
+    if (explore_get_state(model)->stepper)
+        stepper_sync_with_position(explore_get_state(model), true);
     else
-        explore_request_rows(explore_of(model));
+        explore_request_rows(explore_get_state(model));
 }
 
 bool explore_is_computing(const struct explore *explore)
@@ -379,46 +380,46 @@ bool explore_is_computing(const struct explore *explore)
 
 static bool needs_animation_frames(const struct model *model)
 {
-    const struct explore *explore = explore_of(model);
+    const struct explore *explore = explore_get_state(model);
     if (stepper_is_open(model))
         return explore->stepper->script[0] || explore_is_computing(explore);
     return explore_is_shown(model) &&
            (explore->playback.is_playing || explore->playback.frame_is_due ||
-            playback_is_behind(&explore->playback) || explore_rows_are_busy(&explore->rows));
+            playback_is_behind_clock(&explore->playback) || explore_rows_are_busy(&explore->rows));
 }
 
 static void advance_explore_clock(struct model *model, uint64_t elapsed_ns)
 {
-    struct explore *explore = explore_of(model);
+    struct explore *explore = explore_get_state(model);
     /* The menu lists the faults that can happen now, so its rows would move under a finger. */
     if (!explore_is_shown(model) || model->overlay == OVERLAY_MENU)
         return;
     if (explore->stepper) {
-        model->redraw |= stepper_pass_time(explore, elapsed_ns);
+        model->redraw |= stepper_advance_autoplay(explore, elapsed_ns);
         return;
     }
     const struct playback_course course = get_playback_course(explore);
-    model->redraw |= playback_pass_time(&explore->playback, &course, elapsed_ns);
+    model->redraw |= playback_advance_clock(&explore->playback, &course, elapsed_ns);
 }
 
 /* The picture and the table take turns, so that a heavy run of one does not stall the other. */
 static bool run_simulation_slice(struct model *model)
 {
-    struct explore *explore = explore_of(model);
+    struct explore *explore = explore_get_state(model);
     if (!explore_is_shown(model))
         return false;
     if (explore->stepper) {
-        model->redraw |= order_rows_work(&explore->stepper->rows);
+        model->redraw |= order_rows_search_slice(&explore->stepper->rows);
         return explore_is_computing(explore);
     }
-    explore->rows_had_turn = !explore->rows_had_turn && explore_rows_work(&explore->rows);
+    explore->rows_had_turn = !explore->rows_had_turn && explore_rows_compute_slice(&explore->rows);
     if (explore->rows_had_turn) {
         model->redraw = true;
     } else {
         const struct playback_course course = get_playback_course(explore);
-        model->redraw |= playback_work(&explore->playback, &course);
+        model->redraw |= playback_simulate_slice(&explore->playback, &course);
     }
-    return explore->rows_had_turn || playback_is_behind(&explore->playback) ||
+    return explore->rows_had_turn || playback_is_behind_clock(&explore->playback) ||
            explore_rows_are_busy(&explore->rows);
 }
 

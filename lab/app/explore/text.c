@@ -13,7 +13,7 @@
 void explore_append_figure(struct text *to, const struct experiment *experiment,
                            const struct explore_row *row, int probe, enum language language)
 {
-    if (!explore_row_has_figures(row) || !set_has(row->result.known, probe)) {
+    if (!explore_row_has_figures(row) || !bitset_contains(row->result.known, probe)) {
         text_add(to, "-");
         return;
     }
@@ -45,17 +45,17 @@ void explore_append_value_label(struct text *to, const struct experiment *experi
                     entry->label.in[language]);
 }
 
-void explore_append_skipped(struct text *to, const struct experiment *experiment,
-                            const struct explore_row *row, enum language language)
+void explore_append_skipped_faults(struct text *to, const struct experiment *experiment,
+                                   const struct explore_row *row, enum language language)
 {
     uint32_t named = 0;
     for (int i = 0; explore_row_has_figures(row) && i < row->plan.fault_count; i++) {
         int action = row->plan.faults[i].action;
-        if (!set_has(row->result.skipped, i) || set_has(named, action))
+        if (!bitset_contains(row->result.skipped, i) || bitset_contains(named, action))
             continue;
         text_printf(to, "%s%s", named ? ", " : tr(language, "skipped: ", "건너뜀: "),
                     experiment->actions[action].label.in[language]);
-        named |= set_of_one(action);
+        named |= bitset_make_single(action);
     }
 }
 
@@ -116,8 +116,8 @@ void explore_append_step_label(struct text *to, const struct explore *explore,
     }
 }
 
-void explore_append_main_label(struct text *to, const struct explore *explore,
-                               enum language language)
+void explore_append_main_button_label(struct text *to, const struct explore *explore,
+                                      enum language language)
 {
     if (explore->stepper)
         stepper_append_step_label(to, explore, language);
@@ -177,13 +177,13 @@ static bool headline_matches(const struct explore *explore, const struct explore
 {
     char keys[EXPERIMENT_FAULTS + 1] = "";
     for (int i = 0, count = 0; i < row->plan.fault_count; i++)
-        if (!set_has(row->result.skipped, i))
+        if (!bitset_contains(row->result.skipped, i))
             keys[count++] = explore->experiment->actions[row->plan.faults[i].action].key[0];
     return (headline->after_any ? keys[0] != 0 : strcmp(keys, headline->after) == 0) &&
            plan_meets_filter(explore->experiment, &row->plan, explore->position.tab,
                              &headline->when) &&
            (headline->condition == EXPERIMENT_NONE ||
-            set_has(row->result.conditions, headline->condition));
+            bitset_contains(row->result.conditions, headline->condition));
 }
 
 /* Without a `headline` line that matches, the caption is the selected row's first figure. */
@@ -227,10 +227,10 @@ static const struct experiment_stop *find_tour_stop_before_fault(const struct ex
 void explore_make_caption(struct explore_caption *caption, const struct explore *explore,
                           bool follows_picture, enum language language)
 {
-    const struct experiment_stop *stop = explore_get_stop(explore);
+    const struct experiment_stop *stop = explore_get_tour_stop(explore);
     const struct explore_row *row = explore_get_selected_row(explore);
     bool is_early = follows_picture && explore->position.plan.fault_count && !explore->plays_on &&
-                    !playback_has_arrived(&explore->playback);
+                    !playback_has_reached_last_fault(&explore->playback);
     if (explore->stepper) {
         stepper_make_caption(caption, explore, language);
         return;

@@ -15,17 +15,17 @@ static struct list_return *get_list_return_state(const struct model *model)
     return model_state(model, &type);
 }
 
-void list_return_remember(struct model *model)
+void list_return_enable(struct model *model)
 {
     get_list_return_state(model)->came_from_list = true;
 }
 
-void list_return_forget(struct model *model)
+void list_return_disable(struct model *model)
 {
     get_list_return_state(model)->came_from_list = false;
 }
 
-void list_return_finish(struct model *model)
+void list_return_complete_if_pending(struct model *model)
 {
     struct list_return *state = get_list_return_state(model);
     bool is_home = model->screen == model->screens[0];
@@ -46,7 +46,7 @@ static void return_to_sandbox_list(struct model *model)
 {
     get_list_return_state(model)->is_pending = true;
     keys_home(model);
-    list_return_finish(model);
+    list_return_complete_if_pending(model);
 }
 
 const struct action list_return_keys[] = {{"Esc",

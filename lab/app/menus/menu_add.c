@@ -82,7 +82,8 @@ static void append_replicas(struct model *model, struct menu *menu)
 /* An empty system starts with a web server.  After that, the next missing tier is suggested. */
 static uint32_t suggested_row(const struct world *world, const struct menu *menu)
 {
-    uint32_t server = component_next(world, 0, KIND_SERVER), chat = pubsub_find_server(world, 0);
+    uint32_t server = component_next(world, 0, KIND_SERVER),
+             chat = find_chat_server_without_broker(world, 0);
     for (uint32_t i = 0; chat && balancer_before(world, chat) && i < menu->count; i++)
         if (menu->rows[i].value == ADD_PUBSUB && !menu->rows[i].disabled)
             return i;

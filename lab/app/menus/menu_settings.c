@@ -150,7 +150,7 @@ static void fill_values(struct model *model, struct menu *menu)
         struct menu_row *row = menu_append(menu, NULL, "", note, i);
         edit_add_value_label(&TEXT(row->label), world, id, edit.key, value, model->language);
         text_add(&TEXT(row->key), value);
-        row->shows_key = edit_has_spelling(edit.key, value);
+        row->shows_key = edit_should_show_raw_value(edit.key, value);
         row->about = edit_get_description(world, id, edit.key, model->language);
     }
     menu->cursor = next_value_row(world, owner, &edit);

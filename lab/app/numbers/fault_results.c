@@ -120,8 +120,8 @@ static bool is_same_fault(const struct news *a, const struct news *b)
     return a->time_ns == b->time_ns && strcmp(a->did, b->did) == 0;
 }
 
-int fault_results_take(struct fault_result results[2], const struct look *look, uint32_t variant,
-                       const struct news *news, uint32_t news_count)
+int compute_latest_fault_results(struct fault_result results[2], const struct look *look,
+                                 uint32_t variant, const struct news *news, uint32_t news_count)
 {
     const struct run_samples samples = {
         look, status_history_until(&look->tracks.status, look->now_ns) + 1};

@@ -106,8 +106,8 @@ static const struct metric *find_rule_metric_by_name(const char *name)
     return NULL;
 }
 
-bool metric_label_add(struct text *to, const struct look *look, const struct metric_name *metric,
-                      enum language language)
+bool append_metric_label(struct text *to, const struct look *look, const struct metric_name *metric,
+                         enum language language)
 {
     bool is_rule = metric->scope == OWNER_COMPONENT && !look_part(look, metric->owner);
     const struct metric *row =

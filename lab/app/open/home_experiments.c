@@ -9,7 +9,7 @@
 
 #define MORE_VALUES " ..."
 
-struct home_experiments *home_experiments_of(const struct model *model)
+struct home_experiments *home_get_experiments(const struct model *model)
 {
     static const struct state_type type = {sizeof(struct home_experiments)};
     return model_state(model, &type);
@@ -18,7 +18,7 @@ struct home_experiments *home_experiments_of(const struct model *model)
 /* Errors are dropped here, because the lesson reports them when it is opened. */
 static void load_first_lesson_tour(struct model *model)
 {
-    struct home_experiments *experiments = home_experiments_of(model);
+    struct home_experiments *experiments = home_get_experiments(model);
     struct lesson *lesson = home_of(model)->lesson_count ? home_of(model)->lessons[0] : NULL;
     char why[LINE_BYTES] = "";
     if (lesson && lesson_has_experiment(lesson) && lesson_read(lesson, model->language, &TEXT(why)))
@@ -28,7 +28,7 @@ static void load_first_lesson_tour(struct model *model)
 
 void home_read_experiments(struct model *model)
 {
-    struct home_experiments *experiments = home_experiments_of(model);
+    struct home_experiments *experiments = home_get_experiments(model);
     char names[EXPERIMENTS_BUILT_IN_MAX][NAME_BYTES];
     int count = experiment_list_built_in(names), featured = experiment_count_featured();
     for (int i = 0; i < count; i++) {
@@ -46,7 +46,7 @@ void home_read_experiments(struct model *model)
 
 void home_release_experiments(struct model *model)
 {
-    struct home_experiments *experiments = home_experiments_of(model);
+    struct home_experiments *experiments = home_get_experiments(model);
     for (uint32_t i = 0; i < experiments->searchable_count; i++)
         experiment_free(experiments->items[i]);
     experiment_free(experiments->of_first_lesson);
@@ -58,18 +58,18 @@ const struct experiment *home_get_selected_experiment(const struct model *model)
     uint32_t cursor = home_of(model)->cursor;
     if (cursor < HOME_FIRST_EXPERIMENT)
         return NULL;
-    assert(cursor - HOME_FIRST_EXPERIMENT < home_experiments_of(model)->count);
-    return home_experiments_of(model)->items[cursor - HOME_FIRST_EXPERIMENT];
+    assert(cursor - HOME_FIRST_EXPERIMENT < home_get_experiments(model)->count);
+    return home_get_experiments(model)->items[cursor - HOME_FIRST_EXPERIMENT];
 }
 
 void home_open_experiment(struct model *model, uint32_t index)
 {
-    assert(index < home_experiments_of(model)->searchable_count);
-    screen_enter(model, "experiment", home_experiments_of(model)->built_in_indexes[index]);
+    assert(index < home_get_experiments(model)->searchable_count);
+    screen_enter(model, "experiment", home_get_experiments(model)->built_in_indexes[index]);
 }
 
-void home_append_experiment_hook(struct text *to, const struct experiment *experiment,
-                                 int max_columns, enum language language)
+void home_append_experiment_teaser(struct text *to, const struct experiment *experiment,
+                                   int max_columns, enum language language)
 {
     const struct experiment_control *control = &experiment->controls[0];
     int count = control->value_count - control->values[control->value_count - 1].is_typed;
@@ -86,10 +86,10 @@ void home_append_experiment_hook(struct text *to, const struct experiment *exper
     }
 }
 
-const struct experiment_stop *home_get_opening_stop(const struct model *model)
+const struct experiment_stop *home_get_first_tour_stop(const struct model *model)
 {
     const struct home *home = home_of(model);
-    const struct experiment_tour *tour = home_experiments_of(model)->first_tour;
+    const struct experiment_tour *tour = home_get_experiments(model)->first_tour;
     if (home->cursor != 0 || !tour || tour->stop_count < 2) /* The last stop has no button. */
         return NULL;
     for (uint32_t i = 0; i < home->lesson_count; i++)

@@ -18,7 +18,7 @@ struct home_experiments {
     const struct experiment_tour *first_tour; /* May be NULL. */
 };
 
-struct home_experiments *home_experiments_of(const struct model *model);
+struct home_experiments *home_get_experiments(const struct model *model);
 
 /* Call it after the lessons have been read. An experiment with an error is left out. */
 void home_read_experiments(struct model *model);
@@ -29,11 +29,11 @@ const struct experiment *home_get_selected_experiment(const struct model *model)
 /* `index` is below `searchable_count`. On failure, the model's message has the reason. */
 void home_open_experiment(struct model *model, uint32_t index);
 /* Appends the first setting and as many of its values as fit: "Persistence: None · RDB · AOF". */
-void home_append_experiment_hook(struct text *to, const struct experiment *experiment,
-                                 int max_columns, enum language language);
+void home_append_experiment_teaser(struct text *to, const struct experiment *experiment,
+                                   int max_columns, enum language language);
 
 /* Until any lesson is begun or done, the first lesson's card shows the first stop of its tour.
  * Returns that stop while that lesson is selected, and otherwise NULL. */
-const struct experiment_stop *home_get_opening_stop(const struct model *model);
+const struct experiment_stop *home_get_first_tour_stop(const struct model *model);
 
 #endif

@@ -114,8 +114,9 @@ static void draw_notifications(struct stage *stage, unsigned side, struct canvas
             if (!labels) {
                 ui_text(canvas, row, column, 0, style, "●");
                 ui_parts_add(canvas, (struct rect){row, column, 1, 1}, "phone", NULL);
-            } else if (!shape_write_if_blank(canvas, row, column + 2, style, label)) {
-                shape_write_if_blank(canvas, row, column - 1 - ui_width(label), style, label);
+            } else if (!shape_write_text_if_area_blank(canvas, row, column + 2, style, label)) {
+                shape_write_text_if_area_blank(canvas, row, column - 1 - ui_width(label), style,
+                                               label);
             }
         }
 }
@@ -141,9 +142,9 @@ void alert_history_draw(struct stage *stage, unsigned side, struct canvas *canva
         return;
     /* Without the boxes above it, a row in which nothing happens needs a word. */
     if (look->waits.alert.view.state == ALERT_INACTIVE)
-        shape_write_if_blank(canvas, top + pitch,
-                             convert_time_to_history_column(&axis, look->now_ns) + 2, STYLE_MUTED,
-                             "inactive");
+        shape_write_text_if_area_blank(canvas, top + pitch,
+                                       convert_time_to_history_column(&axis, look->now_ns) + 2,
+                                       STYLE_MUTED, "inactive");
     if (!look->waits.alert.view.pages)
         ui_text(canvas, top + 2 * pitch, axis.first, 0, STYLE_TEXT, SAY("silent", "미호출"));
 }

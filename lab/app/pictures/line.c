@@ -180,7 +180,7 @@ static void draw_flush(const struct replication *pair, struct canvas *canvas, st
 
 static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
 {
-    if (stage->exploring && failover_draw_pair(stage, canvas))
+    if (stage->exploring && failover_draw_master_and_replica(stage, canvas))
         return;
     struct replication pair;
     if (!replication_take(stage, side, &pair)) {

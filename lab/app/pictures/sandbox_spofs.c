@@ -30,7 +30,7 @@ static struct spof_marks *get_spof_marks(const struct model *model)
     return model_state(model, &type);
 }
 
-bool spof_marks_are_on(const struct model *model)
+bool spof_marks_are_enabled(const struct model *model)
 {
     return get_spof_marks(model)->recipe != NULL;
 }
@@ -46,7 +46,7 @@ void spof_marks_clear(struct model *model)
     model->redraw = true;
 }
 
-void spof_marks_start(struct model *model)
+void spof_marks_start_search(struct model *model)
 {
     struct spof_marks *marks = get_spof_marks(model);
     spof_marks_clear(model);
@@ -61,17 +61,17 @@ void spof_marks_start(struct model *model)
     marks->has_failed = !marks->search;
 }
 
-void spof_marks_refresh(struct model *model)
+void spof_marks_restart_search_if_edited(struct model *model)
 {
-    if (!spof_marks_are_on(model))
+    if (!spof_marks_are_enabled(model))
         return;
     char *recipe = recipe_write(model->session, twins_focus(model), true);
     if (strcmp(recipe, get_spof_marks(model)->recipe) != 0)
-        spof_marks_start(model);
+        spof_marks_start_search(model);
     free(recipe);
 }
 
-bool spof_marks_search_slice(struct model *model)
+bool spof_marks_advance_search(struct model *model)
 {
     struct spof_marks *marks = get_spof_marks(model);
     uint32_t done_before = 0, done = 0;
@@ -91,7 +91,7 @@ bool spof_marks_search_slice(struct model *model)
     return false;
 }
 
-bool spof_marks_include(const struct model *model, const char *name)
+bool spof_marks_include_component(const struct model *model, const char *name)
 {
     const struct spof_marks *marks = get_spof_marks(model);
     if (!marks->recipe || marks->search || marks->has_failed)
@@ -102,7 +102,7 @@ bool spof_marks_include(const struct model *model, const char *name)
     return false;
 }
 
-void spof_marks_describe(struct text *to, const struct model *model)
+void spof_marks_append_status(struct text *to, const struct model *model)
 {
     const struct spof_marks *marks = get_spof_marks(model);
     const struct spof *result = marks->result;

@@ -7,17 +7,17 @@
 
 #include "lab/app/model/model.h"
 
-bool spof_marks_are_on(const struct model *model);
-void spof_marks_start(struct model *model);
+bool spof_marks_are_enabled(const struct model *model);
+void spof_marks_start_search(struct model *model);
 void spof_marks_clear(struct model *model);
 /* Searches again if the system has been edited since the search began. */
-void spof_marks_refresh(struct model *model);
+void spof_marks_restart_search_if_edited(struct model *model);
 /* Does one slice of the search. Returns true while more is due. */
-bool spof_marks_search_slice(struct model *model);
+bool spof_marks_advance_search(struct model *model);
 
 /* Returns false for every name until the search has ended. */
-bool spof_marks_include(const struct model *model, const char *name);
+bool spof_marks_include_component(const struct model *model, const char *name);
 /* Appends the progress or the result, which also names hosts and links. */
-void spof_marks_describe(struct text *to, const struct model *model);
+void spof_marks_append_status(struct text *to, const struct model *model);
 
 #endif

@@ -31,7 +31,7 @@ static bool is_kept_picture_shown(const struct model *model)
     return view->kept.picture && !view->shows_diagram;
 }
 
-void sandbox_keep_picture(struct model *model, const struct kept_picture *kept)
+void sandbox_inherit_picture(struct model *model, const struct kept_picture *kept)
 {
     /* These pictures show a question's command or its variants, which the sandbox does not have. */
     bool needs_question = kept->picture == &picture_keys || kept->picture == &picture_protocols ||
@@ -48,7 +48,7 @@ void sandbox_reset_view(struct model *model)
     spof_marks_clear(model);
 }
 
-void sandbox_follow_edits(struct model *model)
+void sandbox_update_view_after_edit(struct model *model)
 {
     struct sandbox_view *view = get_sandbox_view(model);
     uint32_t count = 0;
@@ -57,10 +57,10 @@ void sandbox_follow_edits(struct model *model)
     /* A picture has no place for a new component. */
     view->shows_diagram |= count > view->part_count;
     view->part_count = count;
-    spof_marks_refresh(model);
+    spof_marks_restart_search_if_edited(model);
 }
 
-unsigned sandbox_get_records(const struct model *model)
+unsigned sandbox_get_recording_flags(const struct model *model)
 {
     const struct picture *picture = get_sandbox_view(model)->kept.picture;
     return picture ? picture->records : 0;
@@ -70,7 +70,7 @@ unsigned sandbox_get_records(const struct model *model)
 
 static bool is_marked_spof(const struct stage *stage, const struct part *part)
 {
-    return spof_marks_include(stage->model, part->name);
+    return spof_marks_include_component(stage->model, part->name);
 }
 
 static struct map_options make_diagram_options(const struct map_options *options)
@@ -81,11 +81,11 @@ static struct map_options make_diagram_options(const struct map_options *options
     return diagram;
 }
 
-int sandbox_measure_system(struct stage *stage, int columns, int max_rows,
-                           const struct map_options *options)
+int sandbox_measure_system_height(struct stage *stage, int columns, int max_rows,
+                                  const struct map_options *options)
 {
     const struct map_options diagram = make_diagram_options(options);
-    int note_rows = spof_marks_are_on(stage->model);
+    int note_rows = spof_marks_are_enabled(stage->model);
     if (is_kept_picture_shown(stage->model))
         return ui_min(max_rows, KEPT_PICTURE_ROWS);
     return map_height(stage, columns, max_rows - note_rows, &diagram) + note_rows;
@@ -142,9 +142,9 @@ void sandbox_draw_system(struct stage *stage, struct canvas *canvas, struct rect
         draw_kept_picture(stage, canvas, area, options->selected);
         return;
     }
-    if (spof_marks_are_on(stage->model) && area.rows > 0) {
+    if (spof_marks_are_enabled(stage->model) && area.rows > 0) {
         char note[LINE_BYTES] = "";
-        spof_marks_describe(&TEXT(note), stage->model);
+        spof_marks_append_status(&TEXT(note), stage->model);
         area.rows--;
         ui_text_ellipsis(canvas, area.row + area.rows, area.column, area.column + area.columns,
                          STYLE_STRONG, note);
@@ -183,8 +183,8 @@ static bool can_mark_spofs(const struct model *model)
 
 static void toggle_spof_marks(struct model *model)
 {
-    if (!spof_marks_are_on(model))
-        spof_marks_start(model);
+    if (!spof_marks_are_enabled(model))
+        spof_marks_start_search(model);
     else if (!is_kept_picture_shown(model))
         spof_marks_clear(model);
     get_sandbox_view(model)->shows_diagram = true;

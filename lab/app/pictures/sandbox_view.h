@@ -18,15 +18,15 @@ struct kept_picture {
 };
 
 /* Call it once the sandbox is shown. The picture is kept until the system is closed. */
-void sandbox_keep_picture(struct model *model, const struct kept_picture *kept);
+void sandbox_inherit_picture(struct model *model, const struct kept_picture *kept);
 void sandbox_reset_view(struct model *model);
 /* Updates the view after the system may have been edited. */
-void sandbox_follow_edits(struct model *model);
-unsigned sandbox_get_records(const struct model *model); /* For struct screen. */
+void sandbox_update_view_after_edit(struct model *model);
+unsigned sandbox_get_recording_flags(const struct model *model); /* For struct screen. */
 
 /* These take the place of map_height and map_show. */
-int sandbox_measure_system(struct stage *stage, int columns, int max_rows,
-                           const struct map_options *options);
+int sandbox_measure_system_height(struct stage *stage, int columns, int max_rows,
+                                  const struct map_options *options);
 void sandbox_draw_system(struct stage *stage, struct canvas *canvas, struct rect area,
                          const struct map_options *options);
 

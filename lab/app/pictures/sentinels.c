@@ -107,7 +107,7 @@ static struct ui_box replicas_box(struct stage *stage, unsigned side, const stru
 
 static void draw_failover(struct stage *stage, unsigned side, struct canvas *canvas)
 {
-    if (stage->exploring && failover_draw_pair(stage, canvas))
+    if (stage->exploring && failover_draw_master_and_replica(stage, canvas))
         return;
     enum language language = stage->model->language;
     struct group group = group_of(stage, side);

@@ -134,11 +134,11 @@ static const char *format_failed_requests_sentence(struct stage *stage,
         previous ? previous->failed : FAULT_UNKNOWN, tr(language, "", "건"));
 }
 
-struct fault_report fault_report_take(struct stage *stage, int columns)
+struct fault_report format_fault_report(struct stage *stage, int columns)
 {
     struct fault_result results[2];
-    int count = fault_results_take(results, stage->looks[0], stage->variants[0], stage->news,
-                                   stage->news_count);
+    int count = compute_latest_fault_results(results, stage->looks[0], stage->variants[0],
+                                             stage->news, stage->news_count);
     if (count == 0 || results[0].is_outdated || !look_user(stage->looks[0]))
         return (struct fault_report){.lines = {"", ""}};
     const struct fault_result *previous = count > 1 ? &results[1] : NULL;

@@ -12,6 +12,6 @@ struct fault_report {
     bool exists;
     bool covers_loss; /* A running total of the loss would only compete with it. */
 };
-struct fault_report fault_report_take(struct stage *stage, int columns);
+struct fault_report format_fault_report(struct stage *stage, int columns);
 
 #endif

@@ -151,12 +151,12 @@ static const char *topic_of(const struct home *home, uint32_t lesson, enum langu
 
 static void add_experiments(struct layout *layout, const struct model *model, uint32_t selected)
 {
-    const struct home_experiments *experiments = home_experiments_of(model);
+    const struct home_experiments *experiments = home_get_experiments(model);
     enum language language = model->language;
     int columns = hook_columns(layout) - (layout->form == LIST_WIDE ? TITLE_COLUMNS + 3 : 0);
     for (uint32_t i = 0; i < experiments->count; i++) {
-        home_append_experiment_hook(&TEXT(layout->experiment_hooks[i]), experiments->items[i],
-                                    columns, language);
+        home_append_experiment_teaser(&TEXT(layout->experiment_hooks[i]), experiments->items[i],
+                                      columns, language);
         add_item(layout,
                  (struct item){.topic = tr(language, "Experiments", "실험"),
                                .mark = UI_LINE("▶"),

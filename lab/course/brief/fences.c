@@ -26,7 +26,7 @@ static bool fail_with(struct fence *fence, const struct error *error)
     struct reading *reading = fence->reading;
     reading->failed = true;
     struct error explained = *error;
-    pasted_explain_line(&explained, &fence->command, reading->source, PASTED_COMMANDS);
+    diagnose_paste_error_in_line(&explained, &fence->command, reading->source, PASTED_COMMANDS);
     language_error(reading->why, reading->path, &fence->command, &explained, reading->language);
     return false;
 }

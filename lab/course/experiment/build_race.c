@@ -106,7 +106,7 @@ static bool add_race_requests(struct race *race, const struct experiment *experi
             return fail_at_source_line(error, line ? line->line : experiment->requests[0].line);
     }
     for (int side = 0; side < RACE_SIDES; side++)
-        hold_start(session_variant(race->start, 0)->world, race->requests[side].route);
+        hold_start_step_mode(session_variant(race->start, 0)->world, race->requests[side].route);
     return true;
 }
 
@@ -115,7 +115,7 @@ static bool add_actions_as_race_moves(struct race *race, const struct experiment
 {
     for (int i = 0; i < experiment->action_count; i++) {
         const struct experiment_action *action = &experiment->actions[i];
-        if (!set_has(version->actions, i) ||
+        if (!bitset_contains(version->actions, i) ||
             !plan_meets_filter(experiment, &version->plan, EXPERIMENT_NONE, &action->when))
             continue;
         assert(race->move_count < RACE_MOVES);
@@ -180,6 +180,6 @@ struct experiment_result experiment_measure_race(const struct experiment *experi
                                                  const struct race_run *run)
 {
     struct experiment_run measured = {.experiment = experiment, .session = run->session};
-    experiment_run_measure(&measured);
+    experiment_run_measure_results(&measured);
     return measured.result;
 }

@@ -40,7 +40,7 @@ static void report_mistake(struct experiment_check *check, const struct error *e
     check->lines[check->count++] = error->line;
     experiment_append_error(&text, check->experiment, error, check->language);
     if (plan)
-        plan_append_words(&TEXT(words), check->experiment, plan, ' ');
+        plan_append_settings_and_faults(&TEXT(words), check->experiment, plan, ' ');
     if (words[0])
         text_printf(&text, " (%s)", words + 1);
     check->report(check->user, line);
@@ -62,7 +62,7 @@ static void record_valid_references(struct experiment_check *check, struct exper
     struct error error;
     for (int i = 0; i < experiment->probe_count; i++) {
         if (world_metric(world, experiment->probes[i].metric, &(struct metric_ref){0}, &error))
-            check->valid_probes |= set_of_one(i);
+            check->valid_probes |= bitset_make_single(i);
         else
             keep_first_error(&check->probe_errors[i], &error, experiment->probes[i].line);
     }
@@ -70,13 +70,13 @@ static void record_valid_references(struct experiment_check *check, struct exper
         const struct experiment_condition *condition = &experiment->conditions[i];
         if (session_holds(run->session, condition->text, &(bool){false}, &(struct value){0},
                           &error))
-            check->valid_conditions |= set_of_one(i);
+            check->valid_conditions |= bitset_make_single(i);
         else
             keep_first_error(&check->condition_errors[i], &error, condition->line);
     }
     for (int i = 0; i < experiment->action_count; i++)
-        if (experiment_run_finds_targets(run, i))
-            check->valid_actions |= set_of_one(i);
+        if (experiment_run_has_action_targets(run, i))
+            check->valid_actions |= bitset_make_single(i);
 }
 
 /* The caller closes the race's session. */
@@ -128,7 +128,7 @@ static void report_unusable_action(struct experiment_check *check, int action)
     const struct experiment *experiment = check->experiment;
     struct experiment_plan plan = make_base_plan(experiment);
     struct experiment_run run;
-    plan_meet_filter(experiment, &plan, &experiment->actions[action].when);
+    plan_adjust_to_meet_filter(experiment, &plan, &experiment->actions[action].when);
     if (experiment_run_open(&run, experiment, &plan, (struct session_options){0}) &&
         !experiment_run_force_action(&run, action))
         report_mistake(check, &run.result.error, NULL);
@@ -144,7 +144,7 @@ static void visit_each_setting_value(struct experiment_check *check,
     visit(check, &experiment->defaults);
     for (int control = 0; control < experiment->control_count; control++) {
         struct experiment_plan base = make_base_plan(experiment);
-        plan_meet_filter(experiment, &base, &experiment->controls[control].when);
+        plan_adjust_to_meet_filter(experiment, &base, &experiment->controls[control].when);
         for (int value = 0; value < experiment->controls[control].value_count; value++) {
             struct experiment_plan plan = base;
             plan.values[control] = (uint8_t)value;
@@ -162,13 +162,13 @@ static void check_all_builds(struct experiment_check *check)
     if (check->count)
         return;
     for (int i = 0; i < experiment->probe_count; i++)
-        if (!set_has(check->valid_probes, i))
+        if (!bitset_contains(check->valid_probes, i))
             report_mistake(check, &check->probe_errors[i], NULL);
     for (int i = 0; i < experiment->condition_count; i++)
-        if (!set_has(check->valid_conditions, i))
+        if (!bitset_contains(check->valid_conditions, i))
             report_mistake(check, &check->condition_errors[i], NULL);
     for (int i = 0; i < experiment->action_count; i++)
-        if (!set_has(check->valid_actions, i))
+        if (!bitset_contains(check->valid_actions, i))
             report_unusable_action(check, i);
 }
 
@@ -195,7 +195,7 @@ static bool run_plan_or_report_error(struct experiment_check *check,
 {
     if (experiment_run_open(run, check->experiment, plan, (struct session_options){0}))
         experiment_run_advance(run, plan_get_end_ns(check->experiment, plan), 0);
-    experiment_run_measure(run);
+    experiment_run_measure_results(run);
     if (run->result.error.id)
         report_mistake(check, &run->result.error, plan);
     return !run->result.error.id;

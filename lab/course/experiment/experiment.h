@@ -36,14 +36,14 @@
 #define EXPERIMENT_NO_NUMBER  INT64_MIN
 #define EXPERIMENT_MAX_EVENTS 20000000 /* A run fails beyond this, after some seconds of work. */
 
-static inline uint32_t set_of_one(int index)
+static inline uint32_t bitset_make_single(int index)
 {
     return UINT32_C(1) << index;
 }
 
-static inline bool set_has(uint32_t set, int index)
+static inline bool bitset_contains(uint32_t set, int index)
 {
-    return (set & set_of_one(index)) != 0;
+    return (set & bitset_make_single(index)) != 0;
 }
 
 /* A run as data. The live run, the rows, undo and links are all derived from it. */
@@ -250,8 +250,8 @@ const struct experiment_tour *experiment_find_tour(const struct experiment *expe
                                                    const char *name);
 
 /* Reads an order such as "AAxBB". Whether its moves are possible shows only when it is played. */
-bool experiment_read_order(const struct experiment *experiment, const char *word,
-                           char order[ORDER_BYTES], struct error *error);
+bool experiment_parse_execution_order(const struct experiment *experiment, const char *word,
+                                      char order[ORDER_BYTES], struct error *error);
 
 /* --- Files (files.c) -------------------------------------------------------------------------- */
 
@@ -272,8 +272,8 @@ struct experiment *experiment_open_lesson(const struct lesson *lesson,
                                           enum language language, struct text *why);
 /* Opens a built-in experiment, a lesson's or a file, and always gives a reason. A word from a link
  * is not `trusted`, so it never names a path. `*tour` is the tour that Explore offers. */
-struct experiment *experiment_open_named(const char *word, bool trusted,
-                                         const struct experiment_tour **tour,
-                                         enum language language, struct text *why);
+struct experiment *experiment_open_by_name_or_path(const char *word, bool trusted,
+                                                   const struct experiment_tour **tour,
+                                                   enum language language, struct text *why);
 
 #endif

@@ -138,9 +138,9 @@ static struct experiment *open_experiment_in_lesson_folder(const char *folder,
     return experiment;
 }
 
-struct experiment *experiment_open_named(const char *word, bool trusted,
-                                         const struct experiment_tour **tour,
-                                         enum language language, struct text *why)
+struct experiment *experiment_open_by_name_or_path(const char *word, bool trusted,
+                                                   const struct experiment_tour **tour,
+                                                   enum language language, struct text *why)
 {
     bool is_path = trusted && place_is_path(word);
     struct experiment *experiment = is_path ? NULL : experiment_open_built_in(word, language, why);

@@ -23,7 +23,7 @@ struct experiment_loader {
 };
 
 /* Moves the error to the start of an earlier line (read.c). */
-bool loader_blame_line(struct experiment_loader *loader, uint32_t line);
+bool loader_fail_at_line(struct experiment_loader *loader, uint32_t line);
 
 /* --- Lines (read_lines.c) --------------------------------------------------------------------- */
 
@@ -35,34 +35,36 @@ bool loader_finish_control(struct experiment_loader *loader);
 /* --- Words (read_words.c) --------------------------------------------------------------------- */
 
 /* Returns a copy that the experiment owns. */
-const char *loader_keep_string(struct experiment_loader *loader, const char *string, size_t bytes);
+const char *loader_copy_string(struct experiment_loader *loader, const char *string, size_t bytes);
 /* Sets the error at the word that was read last. */
-bool loader_fail(struct experiment_loader *loader, const struct error_code *id, const char *a,
-                 const char *b);
+bool loader_fail_with_error(struct experiment_loader *loader, const struct error_code *id,
+                            const char *a, const char *b);
 /* Moves an error that a parser has written to `loader->error` to the word that was read last. */
-bool loader_place_error(struct experiment_loader *loader);
+bool loader_fail_at_last_word(struct experiment_loader *loader);
 /* Fails if a list of `count` entries, each written as `what`, already has its `max`. */
-bool loader_check_room(struct experiment_loader *loader, int count, int max, const char *what);
-bool loader_check_end(struct experiment_loader *loader);
+bool loader_check_list_capacity(struct experiment_loader *loader, int count, int max,
+                                const char *what);
+bool loader_expect_end_of_line(struct experiment_loader *loader);
 
-bool loader_take_word(struct experiment_loader *loader, const char **word);
-bool loader_take_name(struct experiment_loader *loader, const char **name);
+bool loader_read_word(struct experiment_loader *loader, const char **word);
+bool loader_read_name(struct experiment_loader *loader, const char **name);
 /* These two consume the next word only if it matches, and never fail. The second returns the value
  * of `key=VALUE`, or NULL. */
-bool loader_take_flag(struct experiment_loader *loader, const char *flag);
-const char *loader_take_option(struct experiment_loader *loader, const char *key);
+bool loader_accept_flag(struct experiment_loader *loader, const char *flag);
+const char *loader_accept_option(struct experiment_loader *loader, const char *key);
 /* Reads a hint, which is a text without placeholders. */
-bool loader_take_hint(struct experiment_loader *loader, struct words *hint);
+bool loader_read_hint(struct experiment_loader *loader, struct words *hint);
 /* Reads `"Label" [ko="Label"]`. Without `ko=`, both languages get the same label. */
-bool loader_take_label(struct experiment_loader *loader, struct words *label);
+bool loader_read_label(struct experiment_loader *loader, struct words *label);
 /* Reads sentences likewise. Their {placeholders} may name the rows of the control `tab`. */
-bool loader_take_text(struct experiment_loader *loader, int tab, struct experiment_text *text);
-bool loader_take_view(struct experiment_loader *loader, const char *word, const char **view);
+bool loader_read_headline_and_detail(struct experiment_loader *loader, int tab,
+                                     struct experiment_text *text);
+bool loader_parse_view_name(struct experiment_loader *loader, const char *word, const char **view);
 /* Read `CONTROL:VALUE,...` and `CONTROL,...` into a filter. */
-bool loader_add_when(struct experiment_loader *loader, const char *words,
-                     struct experiment_filter *filter);
-bool loader_add_tabs(struct experiment_loader *loader, const char *words,
-                     struct experiment_filter *filter);
+bool loader_parse_when_filter(struct experiment_loader *loader, const char *words,
+                              struct experiment_filter *filter);
+bool loader_parse_tab_filter(struct experiment_loader *loader, const char *words,
+                             struct experiment_filter *filter);
 /* Makes every run read the metric, and returns its probe or EXPERIMENT_NONE. */
 int loader_add_probe(struct experiment_loader *loader, const char *metric);
 /* Checks the syntax of "METRIC OP VALUE", and makes every run track its metric. */
@@ -75,8 +77,8 @@ bool loader_read_request(struct experiment_loader *loader);
 bool loader_read_invariant(struct experiment_loader *loader);
 bool loader_read_value_column(struct experiment_loader *loader);
 /* These read the options that come next, if there are any. */
-bool loader_take_move_options(struct experiment_loader *loader, struct experiment_action *action);
-bool loader_take_stop_options(struct experiment_loader *loader, struct experiment_stop *stop);
+bool loader_read_move_options(struct experiment_loader *loader, struct experiment_action *action);
+bool loader_read_tour_stop_options(struct experiment_loader *loader, struct experiment_stop *stop);
 /* Checks that the stepper is complete, and applies its defaults. */
 bool loader_finish_stepper(struct experiment_loader *loader);
 

@@ -10,10 +10,10 @@ bool plan_meets_filter(const struct experiment *experiment, const struct experim
                        int tab, const struct experiment_filter *filter)
 {
     for (int i = 0; i < experiment->control_count; i++)
-        if (filter->values[i] &&
-            !(set_has(filter->values[i], plan->values[i]) && plan_has_control(experiment, plan, i)))
+        if (filter->values[i] && !(bitset_contains(filter->values[i], plan->values[i]) &&
+                                   plan_has_control(experiment, plan, i)))
             return false;
-    return !filter->tabs || (tab != EXPERIMENT_NONE && set_has(filter->tabs, tab));
+    return !filter->tabs || (tab != EXPERIMENT_NONE && bitset_contains(filter->tabs, tab));
 }
 
 /* A control depends only on earlier ones, so the recursion ends. */
@@ -95,21 +95,22 @@ const char *plan_get_view(const struct experiment *experiment, const struct expe
     return NULL;
 }
 
-void plan_meet_filter(const struct experiment *experiment, struct experiment_plan *plan,
-                      const struct experiment_filter *filter)
+void plan_adjust_to_meet_filter(const struct experiment *experiment, struct experiment_plan *plan,
+                                const struct experiment_filter *filter)
 {
     for (int i = 0; i < experiment->control_count; i++) {
         if (!filter->values[i])
             continue;
-        plan_meet_filter(experiment, plan, &experiment->controls[i].when);
-        for (uint8_t value = 0; !set_has(filter->values[i], plan->values[i]); value++)
+        plan_adjust_to_meet_filter(experiment, plan, &experiment->controls[i].when);
+        for (uint8_t value = 0; !bitset_contains(filter->values[i], plan->values[i]); value++)
             plan->values[i] = value;
     }
 }
 
 /* --- Reading ---------------------------------------------------------------------------------- */
 
-int plan_read_control(const struct experiment *experiment, const char *name, struct error *error)
+int plan_parse_control_name(const struct experiment *experiment, const char *name,
+                            struct error *error)
 {
     char names[sizeof error->arguments[0]] = "";
     struct text list = TEXT(names);
@@ -147,7 +148,7 @@ bool plan_choose_value(const struct experiment *experiment, struct experiment_pl
     return error_set(error, ERROR_NOT_A_CHOICE, 0, value, names);
 }
 
-int plan_read_action(const struct experiment *experiment, const char *key, struct error *error)
+int plan_parse_action_key(const struct experiment *experiment, const char *key, struct error *error)
 {
     char keys[sizeof error->arguments[0]] = "";
     struct text list = TEXT(keys);
@@ -163,7 +164,7 @@ int plan_read_action(const struct experiment *experiment, const char *key, struc
 static bool parse_and_add_fault(const struct experiment *experiment, struct experiment_plan *plan,
                                 const char *key, const char *time, struct error *error)
 {
-    int action = plan_read_action(experiment, key, error);
+    int action = plan_parse_action_key(experiment, key, error);
     uint64_t time_ns;
     if (action == EXPERIMENT_NONE || !value_parse(time, UNIT_DURATION, NULL, &time_ns, error))
         return false;
@@ -176,8 +177,8 @@ static bool parse_and_add_fault(const struct experiment *experiment, struct expe
            error_set(error, ERROR_EXPLORE_FAULTS, 0, GROUPED(EXPERIMENT_FAULTS));
 }
 
-bool plan_apply_word(const struct experiment *experiment, struct experiment_plan *plan,
-                     const char *word, int *control, struct error *error)
+bool plan_apply_setting_or_fault(const struct experiment *experiment, struct experiment_plan *plan,
+                                 const char *word, int *control, struct error *error)
 {
     char name[sizeof error->arguments[0]] = "";
     size_t bytes = strcspn(word, "=@");
@@ -187,7 +188,7 @@ bool plan_apply_word(const struct experiment *experiment, struct experiment_plan
     text_add_bytes(&TEXT(name), word, bytes);
     if (word[bytes] == '@')
         return parse_and_add_fault(experiment, plan, name, word + bytes + 1, error);
-    *control = plan_read_control(experiment, name, error);
+    *control = plan_parse_control_name(experiment, name, error);
     return *control != EXPERIMENT_NONE &&
            plan_choose_value(experiment, plan, *control, word + bytes + 1, error);
 }
@@ -209,20 +210,21 @@ void plan_append_value(struct text *to, const struct experiment *experiment,
         text_add(to, experiment->controls[control].values[plan->values[control]].name);
 }
 
-void plan_append_words(struct text *to, const struct experiment *experiment,
-                       const struct experiment_plan *plan, char separator)
+void plan_append_settings_and_faults(struct text *to, const struct experiment *experiment,
+                                     const struct experiment_plan *plan, char separator)
 {
     /* A control that does not exist still decides the rows in which it does. The controls on which
      * it depends are then named too, because a reader would otherwise make it exist. */
     uint32_t named = 0;
     for (int i = experiment->control_count; i-- > 0;) {
         if (!plans_have_same_value(experiment, plan, &experiment->defaults, i))
-            named |= set_of_one(i);
-        for (int k = 0; set_has(named, i) && !plan_has_control(experiment, plan, i) && k < i; k++)
-            named |= experiment->controls[i].when.values[k] ? set_of_one(k) : 0;
+            named |= bitset_make_single(i);
+        for (int k = 0;
+             bitset_contains(named, i) && !plan_has_control(experiment, plan, i) && k < i; k++)
+            named |= experiment->controls[i].when.values[k] ? bitset_make_single(k) : 0;
     }
     for (int i = 0; i < experiment->control_count; i++) {
-        if (!set_has(named, i))
+        if (!bitset_contains(named, i))
             continue;
         text_printf(to, "%c%s=", separator, experiment->controls[i].name);
         plan_append_value(to, experiment, plan, i);

@@ -26,24 +26,26 @@ const char *plan_get_view(const struct experiment *experiment, const struct expe
 
 /* Applies `SETTING=VALUE` or `KEY@TIME`. `*control` receives the setting, or EXPERIMENT_NONE for a
  * fault. On an error, the plan stays as it was. */
-bool plan_apply_word(const struct experiment *experiment, struct experiment_plan *plan,
-                     const char *word, int *control, struct error *error);
+bool plan_apply_setting_or_fault(const struct experiment *experiment, struct experiment_plan *plan,
+                                 const char *word, int *control, struct error *error);
 /* Chooses a value by its name, or a typed value by its number. */
 bool plan_choose_value(const struct experiment *experiment, struct experiment_plan *plan,
                        int control, const char *value, struct error *error);
 /* These find a control or an action, or else set an error that lists the valid names. */
-int plan_read_control(const struct experiment *experiment, const char *name, struct error *error);
-int plan_read_action(const struct experiment *experiment, const char *key, struct error *error);
+int plan_parse_control_name(const struct experiment *experiment, const char *name,
+                            struct error *error);
+int plan_parse_action_key(const struct experiment *experiment, const char *key,
+                          struct error *error);
 /* Changes as few values as it takes for the plan to meet the filter. */
-void plan_meet_filter(const struct experiment *experiment, struct experiment_plan *plan,
-                      const struct experiment_filter *filter);
+void plan_adjust_to_meet_filter(const struct experiment *experiment, struct experiment_plan *plan,
+                                const struct experiment_filter *filter);
 
 /* Appends the chosen value as plan_choose_value() reads it. */
 void plan_append_value(struct text *to, const struct experiment *experiment,
                        const struct experiment_plan *plan, int control);
 /* Appends the words that lead from the defaults to the plan, each after a `separator`. */
-void plan_append_words(struct text *to, const struct experiment *experiment,
-                       const struct experiment_plan *plan, char separator);
+void plan_append_settings_and_faults(struct text *to, const struct experiment *experiment,
+                                     const struct experiment_plan *plan, char separator);
 /* Appends a time exactly and in seconds: "42.6s". */
 void plan_append_time(struct text *to, uint64_t time_ns);
 

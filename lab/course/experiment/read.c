@@ -60,7 +60,7 @@ const struct experiment_tour *experiment_find_tour(const struct experiment *expe
 
 /* --- The whole -------------------------------------------------------------------------------- */
 
-bool loader_blame_line(struct experiment_loader *loader, uint32_t line)
+bool loader_fail_at_line(struct experiment_loader *loader, uint32_t line)
 {
     loader->error.line = loader->command.line = line;
     loader->error.column = 1;
@@ -71,7 +71,7 @@ bool loader_blame_line(struct experiment_loader *loader, uint32_t line)
 static bool filter_depends_on_value(const struct experiment_filter *when, int control, int value)
 {
     if (control != EXPERIMENT_NONE)
-        return set_has(when->values[control], value);
+        return bitset_contains(when->values[control], value);
     for (int i = 0; i < EXPERIMENT_CONTROLS; i++)
         if (when->values[i])
             return false;
@@ -111,23 +111,24 @@ static bool validate_parsed_experiment(struct experiment_loader *loader)
     if (!loader->stepper_line && (!experiment->control_count || !experiment->measure_count)) {
         error_set(&loader->error, ERROR_EXPLORE_MISSING, 0,
                   experiment->control_count ? "measure" : "control");
-        return loader_blame_line(loader, 1);
+        return loader_fail_at_line(loader, 1);
     }
     if (count_max_visible_items(experiment, EXPERIMENT_NONE, 0, false, 0) >
         EXPERIMENT_VISIBLE_CONTROLS) {
         error_set(&loader->error, ERROR_EXPLORE_VISIBLE, 0, "control",
                   GROUPED(EXPERIMENT_VISIBLE_CONTROLS));
-        return loader_blame_line(loader, experiment->controls[experiment->control_count - 1].line);
+        return loader_fail_at_line(loader,
+                                   experiment->controls[experiment->control_count - 1].line);
     }
     if (count_max_visible_items(experiment, EXPERIMENT_NONE, 0, true, 0) >
         EXPERIMENT_VISIBLE_ACTIONS) {
         error_set(&loader->error, ERROR_EXPLORE_VISIBLE, 0, "action",
                   GROUPED(EXPERIMENT_VISIBLE_ACTIONS));
-        return loader_blame_line(loader, experiment->actions[experiment->action_count - 1].line);
+        return loader_fail_at_line(loader, experiment->actions[experiment->action_count - 1].line);
     }
     if (experiment->length_ns <= experiment->warm_up_ns) {
         error_set(&loader->error, ERROR_EXPLORE_LENGTH, 0, NULL);
-        return loader_blame_line(loader, loader->length_line);
+        return loader_fail_at_line(loader, loader->length_line);
     }
     return true;
 }
@@ -137,10 +138,10 @@ static void read_experiment_title(struct experiment_loader *loader, const struct
     struct words *title = &loader->experiment->title;
     if (script_line_is_plain(line, "world") && line->whole.count == 2) {
         const char *words = command_word(&line->whole, 1);
-        title->in[LANGUAGE_EN] = loader_keep_string(loader, words, strlen(words));
+        title->in[LANGUAGE_EN] = loader_copy_string(loader, words, strlen(words));
     } else if (!title->in[LANGUAGE_KO] && strncmp(line->text, TITLE_KO, strlen(TITLE_KO)) == 0) {
         const char *words = line->text + strlen(TITLE_KO);
-        char *copy = (char *)loader_keep_string(loader, words, strcspn(words, "\r\n"));
+        char *copy = (char *)loader_copy_string(loader, words, strcspn(words, "\r\n"));
         mask_controls(copy);
         title->in[LANGUAGE_KO] = copy;
     }
@@ -237,10 +238,10 @@ struct experiment *experiment_parse(const char *path, const char *source, size_t
         .experiment = experiment, .owner = {.control = EXPERIMENT_NONE, .action = EXPERIMENT_NONE}};
     char name[PLACE_BYTES] = "";
     place_word(path, &TEXT(name));
-    experiment->path = loader_keep_string(&loader, path, strlen(path));
+    experiment->path = loader_copy_string(&loader, path, strlen(path));
     experiment->name = experiment->title.in[LANGUAGE_EN] =
-        loader_keep_string(&loader, name, strlen(name));
-    experiment->world = loader_keep_string(&loader, source, strlen(source));
+        loader_copy_string(&loader, name, strlen(name));
+    experiment->world = loader_copy_string(&loader, source, strlen(source));
     experiment->strip = EXPERIMENT_NONE;
     experiment->settle_ns = DEFAULT_SETTLE_NS;
     experiment->speed = REAL_TIME_SPEED;
@@ -248,7 +249,7 @@ struct experiment *experiment_parse(const char *path, const char *source, size_t
         experiment->defaults.numbers[i] = EXPERIMENT_NO_NUMBER;
     if (!read_all_lines(&loader, source, (char *)experiment->world, world_bytes) ||
         !validate_parsed_experiment(&loader)) {
-        pasted_explain_line(&loader.error, &loader.command, source, PASTED_WORLD);
+        diagnose_paste_error_in_line(&loader.error, &loader.command, source, PASTED_WORLD);
         language_error(why, path, &loader.command, &loader.error, language);
         experiment_free(experiment);
         return NULL;

@@ -48,13 +48,14 @@ static bool read_trailing_commands(struct experiment_loader *loader,
     struct experiment *experiment = loader->experiment;
     const char *missing;
     if (loader->word >= loader->command.count)
-        return !required || loader_take_word(loader, &missing);
-    if (!loader_check_room(loader, experiment->command_count, EXPERIMENT_COMMAND_LINES, "also") ||
+        return !required || loader_read_word(loader, &missing);
+    if (!loader_check_list_capacity(loader, experiment->command_count, EXPERIMENT_COMMAND_LINES,
+                                    "also") ||
         !validate_commands_on_line(loader))
         return false;
     struct experiment_commands *commands = &experiment->commands[experiment->command_count++];
     *commands = loader->owner;
-    commands->source = loader_keep_string(loader, loader->source, strlen(loader->source));
+    commands->source = loader_copy_string(loader, loader->source, strlen(loader->source));
     commands->line = loader->command.line;
     commands->first_word = loader->word;
     commands->when = *when;
@@ -65,9 +66,9 @@ static bool read_also_line(struct experiment_loader *loader)
 {
     struct experiment_filter when = {0};
     if (loader->owner.control == EXPERIMENT_NONE && loader->owner.action == EXPERIMENT_NONE)
-        return loader_fail(loader, ERROR_EXPLORE_ORDER, "also", "value");
-    for (const char *words; (words = loader_take_option(loader, "when"));)
-        if (!loader_add_when(loader, words, &when))
+        return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "also", "value");
+    for (const char *words; (words = loader_accept_option(loader, "when"));)
+        if (!loader_parse_when_filter(loader, words, &when))
             return false;
     return read_trailing_commands(loader, &when, true);
 }
@@ -88,7 +89,7 @@ bool loader_finish_control(struct experiment_loader *loader)
     else if (!name ||
              plan_choose_value(experiment, &experiment->defaults, last, name, &loader->error))
         return true;
-    return loader_blame_line(loader, control->line);
+    return loader_fail_at_line(loader, control->line);
 }
 
 static bool read_control_line(struct experiment_loader *loader)
@@ -97,22 +98,23 @@ static bool read_control_line(struct experiment_loader *loader)
     struct experiment_control control = {.line = loader->command.line};
     const char *option;
     bool has_when = false;
-    if (!loader_check_room(loader, experiment->control_count, EXPERIMENT_CONTROLS, "control") ||
-        !loader_take_name(loader, &control.name))
+    if (!loader_check_list_capacity(loader, experiment->control_count, EXPERIMENT_CONTROLS,
+                                    "control") ||
+        !loader_read_name(loader, &control.name))
         return false;
     if (experiment_find_control(experiment, control.name) != EXPERIMENT_NONE)
-        return loader_fail(loader, ERROR_LESSON_TWICE, control.name, NULL);
-    if (!loader_take_label(loader, &control.label))
+        return loader_fail_with_error(loader, ERROR_LESSON_TWICE, control.name, NULL);
+    if (!loader_read_label(loader, &control.label))
         return false;
     for (;;) {
-        if (!has_when && (option = loader_take_option(loader, "when"))) {
-            if (!loader_add_when(loader, option, &control.when))
+        if (!has_when && (option = loader_accept_option(loader, "when"))) {
+            if (!loader_parse_when_filter(loader, option, &control.when))
                 return false;
             has_when = true;
-        } else if ((option = loader_take_option(loader, "default"))) {
-            loader->default_name = loader_keep_string(loader, option, strlen(option));
-        } else if (loader_take_flag(loader, "later")) {
-            experiment->later.controls |= set_of_one(experiment->control_count);
+        } else if ((option = loader_accept_option(loader, "default"))) {
+            loader->default_name = loader_copy_string(loader, option, strlen(option));
+        } else if (loader_accept_flag(loader, "later")) {
+            experiment->later.controls |= bitset_make_single(experiment->control_count);
         } else {
             break;
         }
@@ -120,7 +122,7 @@ static bool read_control_line(struct experiment_loader *loader)
     experiment->controls[experiment->control_count++] = control;
     loader->is_in_control = true;
     loader->owner.control = loader->owner.action = EXPERIMENT_NONE;
-    return loader_check_end(loader);
+    return loader_expect_end_of_line(loader);
 }
 
 /* Returns the control that takes the value on this line, or NULL. */
@@ -129,13 +131,13 @@ static struct experiment_control *get_control_accepting_values(struct experiment
     struct experiment *experiment = loader->experiment;
     const char *verb = command_word(&loader->command, 0);
     if (!loader->is_in_control) {
-        loader_fail(loader, ERROR_EXPLORE_ORDER, verb, "control");
+        loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, verb, "control");
         return NULL;
     }
     assert(experiment->control_count > 0);
     struct experiment_control *control = &experiment->controls[experiment->control_count - 1];
     if (control->value_count && control->values[control->value_count - 1].is_typed) {
-        loader_fail(loader, ERROR_EXPLORE_TYPED_LAST, NULL, NULL);
+        loader_fail_with_error(loader, ERROR_EXPLORE_TYPED_LAST, NULL, NULL);
         return NULL;
     }
     return control;
@@ -147,10 +149,11 @@ static bool read_value_options_and_commands(struct experiment_loader *loader,
 {
     int index = loader->experiment->control_count - 1;
     for (const char *real;;) {
-        if ((real = loader_take_option(loader, "real")))
-            value->real = loader_keep_string(loader, real, strlen(real));
-        else if (loader_take_flag(loader, "later"))
-            loader->experiment->later.values[index] |= (uint8_t)set_of_one(control->value_count);
+        if ((real = loader_accept_option(loader, "real")))
+            value->real = loader_copy_string(loader, real, strlen(real));
+        else if (loader_accept_flag(loader, "later"))
+            loader->experiment->later.values[index] |=
+                (uint8_t)bitset_make_single(control->value_count);
         else
             break;
     }
@@ -166,12 +169,13 @@ static bool read_named_value_line(struct experiment_loader *loader)
     struct experiment_control *control = get_control_accepting_values(loader);
     struct experiment_value value = {0};
     if (!control ||
-        !loader_check_room(loader, control->value_count, EXPERIMENT_NAMED_VALUES, "value") ||
-        !loader_take_name(loader, &value.name))
+        !loader_check_list_capacity(loader, control->value_count, EXPERIMENT_NAMED_VALUES,
+                                    "value") ||
+        !loader_read_name(loader, &value.name))
         return false;
     if (experiment_find_value(control, value.name) != EXPERIMENT_NONE)
-        return loader_fail(loader, ERROR_LESSON_TWICE, value.name, NULL);
-    return loader_take_label(loader, &value.label) &&
+        return loader_fail_with_error(loader, ERROR_LESSON_TWICE, value.name, NULL);
+    return loader_read_label(loader, &value.label) &&
            read_value_options_and_commands(loader, control, &value);
 }
 
@@ -182,25 +186,25 @@ static bool read_typed_value_line(struct experiment_loader *loader)
     const char *range;
     char min_words[32] = "";
     uint64_t min, max;
-    if (!control || !loader_take_word(loader, &range))
+    if (!control || !loader_read_word(loader, &range))
         return false;
     const char *dots = strstr(range, "..");
     text_add_bytes(&TEXT(min_words), range, dots ? (size_t)(dots - range) : 0);
     if (!dots || !value_parse(min_words, UNIT_COUNT, NULL, &min, &loader->error) ||
         !value_parse(dots + 2, UNIT_COUNT, NULL, &max, &loader->error) || min > max ||
         max > INT64_MAX)
-        return loader_fail(loader, ERROR_EXPLORE_RANGE, range, NULL);
+        return loader_fail_with_error(loader, ERROR_EXPLORE_RANGE, range, NULL);
     if (control->value_count == 0)
-        return loader_fail(loader, ERROR_EXPLORE_ORDER, "typed", "value");
+        return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "typed", "value");
     if (!strstr(loader->source, "{}"))
-        return loader_fail(loader, ERROR_EXPLORE_BRACES, NULL, NULL);
-    value.name = loader_keep_string(loader, range, strlen(range));
+        return loader_fail_with_error(loader, ERROR_EXPLORE_BRACES, NULL, NULL);
+    value.name = loader_copy_string(loader, range, strlen(range));
     value.min = (int64_t)min;
     value.max = (int64_t)max;
     bool has_unit = loader->word < loader->command.count &&
                     loader->command.words[loader->word].quoted &&
                     !strchr(command_word(&loader->command, loader->word), '=');
-    return (!has_unit || loader_take_label(loader, &value.label)) &&
+    return (!has_unit || loader_read_label(loader, &value.label)) &&
            read_value_options_and_commands(loader, control, &value);
 }
 
@@ -212,27 +216,28 @@ static bool read_action_line(struct experiment_loader *loader)
     struct experiment_action action = {.line = loader->command.line, .during = RACE_NO_SIDE};
     const char *key, *when;
     bool has_when = false;
-    if (!loader_check_room(loader, experiment->action_count, EXPERIMENT_ACTIONS, "action") ||
-        !loader_take_word(loader, &key))
+    if (!loader_check_list_capacity(loader, experiment->action_count, EXPERIMENT_ACTIONS,
+                                    "action") ||
+        !loader_read_word(loader, &key))
         return false;
     if (strlen(key) != 1 || strspn(key, "abcdefghijklmnopqrstuvwxyz0123456789") != 1 ||
         strchr(SCREEN_KEYS, key[0]))
-        return loader_fail(loader, ERROR_EXPLORE_KEY, key, SCREEN_KEYS);
+        return loader_fail_with_error(loader, ERROR_EXPLORE_KEY, key, SCREEN_KEYS);
     if (experiment_find_action(experiment, key) != EXPERIMENT_NONE)
-        return loader_fail(loader, ERROR_LESSON_TWICE, key, NULL);
+        return loader_fail_with_error(loader, ERROR_LESSON_TWICE, key, NULL);
     action.key[0] = key[0];
-    if (!loader_take_label(loader, &action.label))
+    if (!loader_read_label(loader, &action.label))
         return false;
     for (;;) {
-        if (!loader_take_move_options(loader, &action))
+        if (!loader_read_move_options(loader, &action))
             return false;
-        if (!has_when && (when = loader_take_option(loader, "when"))) {
-            if (!loader_add_when(loader, when, &action.when))
+        if (!has_when && (when = loader_accept_option(loader, "when"))) {
+            if (!loader_parse_when_filter(loader, when, &action.when))
                 return false;
             has_when = true;
-        } else if (loader_take_flag(loader, "later")) {
-            experiment->later.actions |= set_of_one(experiment->action_count);
-        } else if (loader_take_flag(loader, "once")) {
+        } else if (loader_accept_flag(loader, "later")) {
+            experiment->later.actions |= bitset_make_single(experiment->action_count);
+        } else if (loader_accept_flag(loader, "once")) {
             action.once = true;
         } else {
             break;
@@ -250,11 +255,11 @@ static bool read_action_line(struct experiment_loader *loader)
 static bool read_filter_options(struct experiment_loader *loader, struct experiment_filter *filter)
 {
     for (const char *words;;) {
-        if ((words = loader_take_option(loader, "when"))) {
-            if (!loader_add_when(loader, words, filter))
+        if ((words = loader_accept_option(loader, "when"))) {
+            if (!loader_parse_when_filter(loader, words, filter))
                 return false;
-        } else if ((words = loader_take_option(loader, "tab"))) {
-            if (!loader_add_tabs(loader, words, filter))
+        } else if ((words = loader_accept_option(loader, "tab"))) {
+            if (!loader_parse_tab_filter(loader, words, filter))
                 return false;
         } else {
             return true;
@@ -266,13 +271,13 @@ static bool read_filter_options(struct experiment_loader *loader, struct experim
 static bool read_condition_option(struct experiment_loader *loader, const char *key, int *index)
 {
     struct experiment *experiment = loader->experiment;
-    const char *text = loader_take_option(loader, key);
+    const char *text = loader_accept_option(loader, key);
     if (!text)
         return true;
     for (*index = 0; *index < experiment->condition_count; ++*index)
         if (strcmp(experiment->conditions[*index].text, text) == 0)
             return true;
-    if (!loader_check_room(loader, *index, EXPERIMENT_CONDITIONS, key) ||
+    if (!loader_check_list_capacity(loader, *index, EXPERIMENT_CONDITIONS, key) ||
         !loader_read_condition(loader, text, &experiment->conditions[*index]))
         return false;
     experiment->condition_count++;
@@ -285,14 +290,15 @@ static bool read_measure_line(struct experiment_loader *loader)
     struct experiment_measure measure = {.red = EXPERIMENT_NONE};
     const char *metric;
     bool before = false;
-    if (!loader_check_room(loader, experiment->measure_count, EXPERIMENT_MEASURES, "measure") ||
-        !loader_take_word(loader, &metric) ||
+    if (!loader_check_list_capacity(loader, experiment->measure_count, EXPERIMENT_MEASURES,
+                                    "measure") ||
+        !loader_read_word(loader, &metric) ||
         (measure.probe = loader_add_probe(loader, metric)) == EXPERIMENT_NONE ||
-        !loader_take_label(loader, &measure.label))
+        !loader_read_label(loader, &measure.label))
         return false;
     for (unsigned start = 0; start != loader->word;) {
         start = loader->word;
-        before |= loader_take_flag(loader, "before");
+        before |= loader_accept_flag(loader, "before");
         if (!read_filter_options(loader, &measure.when) ||
             !read_condition_option(loader, "red", &measure.red))
             return false;
@@ -301,19 +307,19 @@ static bool read_measure_line(struct experiment_loader *loader)
     for (int i = 0; i < experiment->measure_count; i++)
         if (experiment->measures[i].probe == measure.probe &&
             experiment->probes[measure.probe].before != before)
-            return loader_fail(loader, ERROR_LESSON_TWICE, metric, NULL);
+            return loader_fail_with_error(loader, ERROR_LESSON_TWICE, metric, NULL);
     experiment->probes[measure.probe].before = before;
     for (int tab = 0; tab < EXPERIMENT_CONTROLS; tab++) {
         int count = 0;
         for (int i = 0; i < experiment->measure_count; i++)
             count += !experiment->measures[i].when.tabs ||
-                     set_has(experiment->measures[i].when.tabs, tab);
-        if ((!measure.when.tabs || set_has(measure.when.tabs, tab)) &&
-            !loader_check_room(loader, count, EXPERIMENT_VISIBLE_MEASURES, "measure"))
+                     bitset_contains(experiment->measures[i].when.tabs, tab);
+        if ((!measure.when.tabs || bitset_contains(measure.when.tabs, tab)) &&
+            !loader_check_list_capacity(loader, count, EXPERIMENT_VISIBLE_MEASURES, "measure"))
             return false;
     }
     experiment->measures[experiment->measure_count++] = measure;
-    return loader_check_end(loader);
+    return loader_expect_end_of_line(loader);
 }
 
 static bool read_strip_line(struct experiment_loader *loader)
@@ -321,36 +327,36 @@ static bool read_strip_line(struct experiment_loader *loader)
     struct experiment *experiment = loader->experiment;
     const char *metric;
     if (experiment->strip != EXPERIMENT_NONE)
-        return loader_fail(loader, ERROR_LESSON_TWICE, "strip", NULL);
-    return loader_take_word(loader, &metric) &&
+        return loader_fail_with_error(loader, ERROR_LESSON_TWICE, "strip", NULL);
+    return loader_read_word(loader, &metric) &&
            (experiment->strip = loader_add_probe(loader, metric)) != EXPERIMENT_NONE &&
-           loader_take_label(loader, &experiment->strip_label) && loader_check_end(loader);
+           loader_read_label(loader, &experiment->strip_label) && loader_expect_end_of_line(loader);
 }
 
 static bool read_view_line(struct experiment_loader *loader)
 {
     struct experiment *experiment = loader->experiment;
     const char *name;
-    if (!loader_check_room(loader, experiment->view_count, EXPERIMENT_VIEWS, "view"))
+    if (!loader_check_list_capacity(loader, experiment->view_count, EXPERIMENT_VIEWS, "view"))
         return false;
     struct experiment_view *view = &experiment->views[experiment->view_count++];
-    return loader_take_word(loader, &name) && loader_take_view(loader, name, &view->name) &&
-           read_filter_options(loader, &view->when) && loader_check_end(loader);
+    return loader_read_word(loader, &name) && loader_parse_view_name(loader, name, &view->name) &&
+           read_filter_options(loader, &view->when) && loader_expect_end_of_line(loader);
 }
 
 static bool read_after_option(struct experiment_loader *loader,
                               struct experiment_headline *headline)
 {
-    const char *keys = loader_take_option(loader, "after");
+    const char *keys = loader_accept_option(loader, "after");
     char key[NAME_BYTES];
     if (keys && strcmp(keys, "any") == 0) {
         headline->after_any = true;
         return true;
     }
     for (int count = 0; keys && text_list_next(&keys, key, sizeof key); count++) {
-        if (!loader_check_room(loader, count, EXPERIMENT_FAULTS, "after") ||
-            plan_read_action(loader->experiment, key, &loader->error) == EXPERIMENT_NONE)
-            return loader_place_error(loader);
+        if (!loader_check_list_capacity(loader, count, EXPERIMENT_FAULTS, "after") ||
+            plan_parse_action_key(loader->experiment, key, &loader->error) == EXPERIMENT_NONE)
+            return loader_fail_at_last_word(loader);
         headline->after[count] = key[0];
     }
     return true;
@@ -360,7 +366,8 @@ static bool read_headline_line(struct experiment_loader *loader)
 {
     struct experiment *experiment = loader->experiment;
     struct experiment_headline headline = {.condition = EXPERIMENT_NONE};
-    if (!loader_check_room(loader, experiment->headline_count, EXPERIMENT_HEADLINES, "headline"))
+    if (!loader_check_list_capacity(loader, experiment->headline_count, EXPERIMENT_HEADLINES,
+                                    "headline"))
         return false;
     for (unsigned start = 0; start != loader->word;) {
         start = loader->word;
@@ -368,10 +375,10 @@ static bool read_headline_line(struct experiment_loader *loader)
             !read_condition_option(loader, "if", &headline.condition))
             return false;
     }
-    if (!loader_take_text(loader, EXPERIMENT_NONE, &headline.text))
+    if (!loader_read_headline_and_detail(loader, EXPERIMENT_NONE, &headline.text))
         return false;
     experiment->headlines[experiment->headline_count++] = headline;
-    return loader_check_end(loader);
+    return loader_expect_end_of_line(loader);
 }
 
 /* --- Time ------------------------------------------------------------------------------------- */
@@ -380,14 +387,14 @@ static bool read_duration_argument(struct experiment_loader *loader, uint64_t mi
                                    uint64_t *time_ns)
 {
     const char *word;
-    if (!loader_take_word(loader, &word))
+    if (!loader_read_word(loader, &word))
         return false;
     if (!value_parse(word, UNIT_DURATION, NULL, time_ns, &loader->error))
-        return loader_place_error(loader);
+        return loader_fail_at_last_word(loader);
     if (*time_ns >= min_ns && *time_ns <= MAX_TIME_NS)
-        return loader_check_end(loader);
+        return loader_expect_end_of_line(loader);
     error_set(&loader->error, ERROR_OUT_OF_RANGE, 0, word, min_ns ? "1ms" : "0s", "1h");
-    return loader_place_error(loader);
+    return loader_fail_at_last_word(loader);
 }
 
 static bool read_warm_up_line(struct experiment_loader *loader)
@@ -411,12 +418,12 @@ static bool read_speed_line(struct experiment_loader *loader)
 {
     struct pace pace;
     const char *word;
-    if (!loader_take_word(loader, &word))
+    if (!loader_read_word(loader, &word))
         return false;
     if (!pace_read(word, &pace, &(unsigned){0}) || pace.count != 1)
-        return loader_fail(loader, ERROR_EXPLORE_SPEED, word, NULL);
+        return loader_fail_with_error(loader, ERROR_EXPLORE_SPEED, word, NULL);
     loader->experiment->speed = pace.parts[0].thousandths;
-    return loader_check_end(loader);
+    return loader_expect_end_of_line(loader);
 }
 
 bool loader_read_line(struct experiment_loader *loader)
@@ -451,7 +458,7 @@ bool loader_read_line(struct experiment_loader *loader)
     loader->usage = lab_command_find(name)->usage;
     /* A tour's stops are complete plans, so everything that they refer to must come first. */
     if (loader->experiment->tour_count && lines[index].read != loader_read_tour_line)
-        return loader_fail(loader, ERROR_EXPLORE_AFTER_TOUR, name, NULL);
+        return loader_fail_with_error(loader, ERROR_EXPLORE_AFTER_TOUR, name, NULL);
     if (word_listed(name, "request invariant value-column"))
         loader->stepper_line = loader->command.line;
     if (loader->is_in_control && !word_listed(name, "value typed also")) {

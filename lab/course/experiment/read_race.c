@@ -11,20 +11,20 @@
 static bool parse_request_side(struct experiment_loader *loader, const char *word, int *side)
 {
     *side = text_same_key(word, "A") ? 0 : text_same_key(word, "B") ? 1 : RACE_NO_SIDE;
-    return *side != RACE_NO_SIDE || loader_fail(loader, ERROR_NOT_A_CHOICE, word, "A|B");
+    return *side != RACE_NO_SIDE || loader_fail_with_error(loader, ERROR_NOT_A_CHOICE, word, "A|B");
 }
 
 static bool read_optional_label(struct experiment_loader *loader, struct words *label)
 {
     const struct command *command = &loader->command;
     return loader->word >= command->count || !command->words[loader->word].quoted ||
-           loader_take_label(loader, label);
+           loader_read_label(loader, label);
 }
 
 static bool read_when_options(struct experiment_loader *loader, struct experiment_filter *filter)
 {
-    for (const char *words; (words = loader_take_option(loader, "when"));)
-        if (!loader_add_when(loader, words, filter))
+    for (const char *words; (words = loader_accept_option(loader, "when"));)
+        if (!loader_parse_when_filter(loader, words, filter))
             return false;
     return true;
 }
@@ -34,16 +34,17 @@ bool loader_read_request(struct experiment_loader *loader)
     struct experiment *experiment = loader->experiment;
     struct experiment_request request = {.line = loader->command.line};
     const char *side;
-    if (!loader_check_room(loader, experiment->request_count, EXPERIMENT_REQUESTS, "request") ||
-        !loader_take_word(loader, &side) || !parse_request_side(loader, side, &request.side) ||
-        !loader_take_name(loader, &request.process) || !loader_take_name(loader, &request.route) ||
+    if (!loader_check_list_capacity(loader, experiment->request_count, EXPERIMENT_REQUESTS,
+                                    "request") ||
+        !loader_read_word(loader, &side) || !parse_request_side(loader, side, &request.side) ||
+        !loader_read_name(loader, &request.process) || !loader_read_name(loader, &request.route) ||
         !read_optional_label(loader, &request.label))
         return false;
-    request.is_retry = request.side == 1 && loader_take_flag(loader, "retry");
+    request.is_retry = request.side == 1 && loader_accept_flag(loader, "retry");
     if (!read_when_options(loader, &request.when))
         return false;
     experiment->requests[experiment->request_count++] = request;
-    return loader_check_end(loader);
+    return loader_expect_end_of_line(loader);
 }
 
 bool loader_read_invariant(struct experiment_loader *loader)
@@ -53,9 +54,10 @@ bool loader_read_invariant(struct experiment_loader *loader)
     struct command condition;
     char text[COMMAND_BYTES] = "";
     const char *metric;
-    if (!loader_check_room(loader, experiment->invariant_count, RACE_INVARIANTS, "invariant") ||
+    if (!loader_check_list_capacity(loader, experiment->invariant_count, RACE_INVARIANTS,
+                                    "invariant") ||
         !read_optional_label(loader, &invariant.label) ||
-        !read_when_options(loader, &invariant.when) || !loader_take_word(loader, &metric))
+        !read_when_options(loader, &invariant.when) || !loader_read_word(loader, &metric))
         return false;
     command_tail(&condition, &loader->command, loader->word - 1);
     language_join(&TEXT(text), &condition);
@@ -70,29 +72,30 @@ bool loader_read_value_column(struct experiment_loader *loader)
 {
     struct experiment *experiment = loader->experiment;
     struct experiment_column column;
-    if (!loader_check_room(loader, experiment->column_count, EXPERIMENT_COLUMNS, "value-column") ||
-        !loader_take_word(loader, &column.table) || !loader_take_name(loader, &column.name))
+    if (!loader_check_list_capacity(loader, experiment->column_count, EXPERIMENT_COLUMNS,
+                                    "value-column") ||
+        !loader_read_word(loader, &column.table) || !loader_read_name(loader, &column.name))
         return false;
-    column.table = loader_keep_string(loader, column.table, strlen(column.table));
+    column.table = loader_copy_string(loader, column.table, strlen(column.table));
     experiment->columns[experiment->column_count++] = column;
-    return loader_check_end(loader);
+    return loader_expect_end_of_line(loader);
 }
 
-bool loader_take_move_options(struct experiment_loader *loader, struct experiment_action *action)
+bool loader_read_move_options(struct experiment_loader *loader, struct experiment_action *action)
 {
     for (const char *option;; loader->stepper_line = loader->command.line) {
-        if ((option = loader_take_option(loader, "during"))) {
+        if ((option = loader_accept_option(loader, "during"))) {
             if (!parse_request_side(loader, option, &action->during))
                 return false;
-        } else if ((option = loader_take_option(loader, "if"))) {
+        } else if ((option = loader_accept_option(loader, "if"))) {
             if (!loader_read_condition(loader, option, &action->condition))
                 return false;
-        } else if ((option = loader_take_option(loader, "wait"))) {
+        } else if ((option = loader_accept_option(loader, "wait"))) {
             if (!value_parse(option, UNIT_DURATION, NULL, &action->wait_ns, &loader->error))
-                return loader_place_error(loader);
+                return loader_fail_at_last_word(loader);
             if (!action->wait_ns || action->wait_ns > MAX_WAIT_NS) {
                 error_set(&loader->error, ERROR_OUT_OF_RANGE, 0, option, "1ms", "1h");
-                return loader_place_error(loader);
+                return loader_fail_at_last_word(loader);
             }
         } else {
             return true;
@@ -100,17 +103,18 @@ bool loader_take_move_options(struct experiment_loader *loader, struct experimen
     }
 }
 
-bool loader_take_stop_options(struct experiment_loader *loader, struct experiment_stop *stop)
+bool loader_read_tour_stop_options(struct experiment_loader *loader, struct experiment_stop *stop)
 {
     for (const char *order;; loader->stepper_line = loader->command.line) {
-        if ((order = loader_take_option(loader, "play"))) {
+        if ((order = loader_accept_option(loader, "play"))) {
             char letters[ORDER_BYTES];
-            if (!experiment_read_order(loader->experiment, order, letters, &loader->error))
-                return loader_place_error(loader);
-            stop->order = loader_keep_string(loader, letters, strlen(letters));
-        } else if (loader_take_flag(loader, "challenge")) {
+            if (!experiment_parse_execution_order(loader->experiment, order, letters,
+                                                  &loader->error))
+                return loader_fail_at_last_word(loader);
+            stop->order = loader_copy_string(loader, letters, strlen(letters));
+        } else if (loader_accept_flag(loader, "challenge")) {
             stop->is_challenge = true;
-        } else if (loader_take_flag(loader, "safe")) {
+        } else if (loader_accept_flag(loader, "safe")) {
             stop->is_safe = true;
         } else {
             return true;
@@ -118,15 +122,15 @@ bool loader_take_stop_options(struct experiment_loader *loader, struct experimen
     }
 }
 
-bool experiment_read_order(const struct experiment *experiment, const char *word,
-                           char order[ORDER_BYTES], struct error *error)
+bool experiment_parse_execution_order(const struct experiment *experiment, const char *word,
+                                      char order[ORDER_BYTES], struct error *error)
 {
     size_t length = strlen(word);
     for (size_t i = 0; i <= length && length <= ORDER_MAX_MOVES; i++) {
         order[i] = (char)(word[i] == 'A' || word[i] == 'B' ? word[i] - 'A' + 'a' : word[i]);
         if (i == length)
             return true;
-        if (race_get_side(order[i]) == RACE_NO_SIDE &&
+        if (race_get_request_index(order[i]) == RACE_NO_SIDE &&
             experiment_find_action(experiment, (const char[]){order[i], 0}) == EXPERIMENT_NONE)
             break;
     }
@@ -139,7 +143,7 @@ static bool fail_with_stepper_error(struct experiment_loader *loader, const stru
                                     const char *word, uint32_t line)
 {
     error_set(&loader->error, id, 0, word, STEPPER_KEYS);
-    return loader_blame_line(loader, line);
+    return loader_fail_at_line(loader, line);
 }
 
 static bool reject_unsupported_stepper_features(struct experiment_loader *loader)
@@ -167,9 +171,9 @@ bool loader_finish_stepper(struct experiment_loader *loader)
     struct experiment *experiment = loader->experiment;
     uint32_t sides = 0;
     for (int i = 0; i < experiment->request_count; i++)
-        sides |= set_of_one(experiment->requests[i].side);
+        sides |= bitset_make_single(experiment->requests[i].side);
     for (int side = 0; side < RACE_SIDES; side++)
-        if (!set_has(sides, side))
+        if (!bitset_contains(sides, side))
             return fail_with_stepper_error(loader, ERROR_RACE_MISSING,
                                            side ? "request B" : "request A", loader->stepper_line);
     if (!experiment->invariant_count)

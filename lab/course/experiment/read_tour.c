@@ -20,8 +20,8 @@ static void reveal_value_at_tour_stop(struct experiment_stop *stop, int control,
 {
     assert(control >= 0 && control < EXPERIMENT_CONTROLS);
     assert(value >= 0 && value < EXPERIMENT_VALUES);
-    stop->shown.controls |= set_of_one(control);
-    stop->shown.values[control] |= (uint8_t)set_of_one(value);
+    stop->shown.controls |= bitset_make_single(control);
+    stop->shown.values[control] |= (uint8_t)bitset_make_single(value);
 }
 
 /* The stop before a button shows the row that the button will choose, but not its result. */
@@ -30,7 +30,7 @@ static void preview_next_chosen_value(struct experiment_loader *loader, int cont
     struct experiment_stop *stop = get_last_tour_stop(loader), *next = &loader->next_stop;
     int value = next->plan.values[control];
     if (plan_has_control(loader->experiment, &stop->plan, control)) {
-        if (!set_has(next->shown.values[control], value)) {
+        if (!bitset_contains(next->shown.values[control], value)) {
             stop->next_control = control;
             stop->next_value = value;
         }
@@ -49,12 +49,13 @@ static bool read_setting_or_fault_change(struct experiment_loader *loader)
     const struct experiment_plan before = next->plan;
     const char *word = command_word(&loader->command, loader->word++);
     int control;
-    if (!plan_apply_word(loader->experiment, &next->plan, word, &control, &loader->error))
-        return loader_place_error(loader);
+    if (!plan_apply_setting_or_fault(loader->experiment, &next->plan, word, &control,
+                                     &loader->error))
+        return loader_fail_at_last_word(loader);
     if (control != EXPERIMENT_NONE && get_last_tour_stop(loader))
         preview_next_chosen_value(loader, control, before.values[control]);
     for (int i = 0; i < next->plan.fault_count; i++)
-        next->shown.actions |= set_of_one(next->plan.faults[i].action);
+        next->shown.actions |= bitset_make_single(next->plan.faults[i].action);
     return true;
 }
 
@@ -64,7 +65,7 @@ static void reveal_compared_values(struct experiment_loader *loader)
     const struct experiment_tour *tour = get_last_tour(loader);
     struct experiment_stop *next = &loader->next_stop;
     for (int i = 0; i < loader->experiment->controls[next->tab].value_count; i++)
-        if (!set_has(tour->later.values[next->tab] | tour->hidden.values[next->tab], i))
+        if (!bitset_contains(tour->later.values[next->tab] | tour->hidden.values[next->tab], i))
             reveal_value_at_tour_stop(next, next->tab, i);
 }
 
@@ -73,14 +74,14 @@ static bool read_next_stop_changes(struct experiment_loader *loader)
 {
     struct experiment_stop *next = &loader->next_stop;
     for (const char *option; loader->word < loader->command.count;) {
-        if (loader_take_flag(loader, "instead")) {
+        if (loader_accept_flag(loader, "instead")) {
             next->plan.fault_count = 0;
-        } else if ((option = loader_take_option(loader, "show"))) {
-            next->detail = loader_keep_string(loader, option, strlen(option));
-        } else if ((option = loader_take_option(loader, "compare"))) {
-            next->tab = plan_read_control(loader->experiment, option, &loader->error);
+        } else if ((option = loader_accept_option(loader, "show"))) {
+            next->detail = loader_copy_string(loader, option, strlen(option));
+        } else if ((option = loader_accept_option(loader, "compare"))) {
+            next->tab = plan_parse_control_name(loader->experiment, option, &loader->error);
             if (next->tab == EXPERIMENT_NONE)
-                return loader_place_error(loader);
+                return loader_fail_at_last_word(loader);
             reveal_compared_values(loader);
         } else if (!read_setting_or_fault_change(loader)) {
             return false;
@@ -88,8 +89,8 @@ static bool read_next_stop_changes(struct experiment_loader *loader)
     }
     if (next->tab != EXPERIMENT_NONE &&
         !plan_has_control(loader->experiment, &next->plan, next->tab))
-        return loader_fail(loader, ERROR_EXPLORE_ABSENT,
-                           loader->experiment->controls[next->tab].name, NULL);
+        return loader_fail_with_error(loader, ERROR_EXPLORE_ABSENT,
+                                      loader->experiment->controls[next->tab].name, NULL);
     return true;
 }
 
@@ -109,7 +110,7 @@ bool loader_finish_tour(struct experiment_loader *loader)
     struct experiment_tour *tour = get_last_tour(loader);
     if (!tour->stop_count || loader->has_button) {
         error_set(&loader->error, ERROR_EXPLORE_TOUR_END, 0, tour->name);
-        return loader_blame_line(loader, tour->line);
+        return loader_fail_at_line(loader, tour->line);
     }
     remove_reached_items_from_mask(&tour->later, &loader->next_stop.shown);
     remove_reached_items_from_mask(&tour->hidden, &loader->next_stop.shown);
@@ -121,11 +122,12 @@ static bool read_tour_start_line(struct experiment_loader *loader)
     struct experiment *experiment = loader->experiment;
     const char *name, *view;
     if (!loader_finish_tour(loader) ||
-        !loader_check_room(loader, experiment->tour_count, EXPERIMENT_TOURS, "tour start") ||
-        !loader_take_name(loader, &name))
+        !loader_check_list_capacity(loader, experiment->tour_count, EXPERIMENT_TOURS,
+                                    "tour start") ||
+        !loader_read_name(loader, &name))
         return false;
     if (experiment_find_tour(experiment, name))
-        return loader_fail(loader, ERROR_LESSON_TWICE, name, NULL);
+        return loader_fail_with_error(loader, ERROR_LESSON_TWICE, name, NULL);
     struct experiment_tour *tour = &experiment->tours[experiment->tour_count++];
     tour->name = name;
     tour->later = experiment->later;
@@ -135,35 +137,36 @@ static bool read_tour_start_line(struct experiment_loader *loader)
                                                  .next_control = EXPERIMENT_NONE,
                                                  .next_value = EXPERIMENT_NONE,
                                                  .moment_ns = TIME_NEVER};
-    view = loader_take_option(loader, "view");
-    return (!view || loader_take_view(loader, view, &tour->view)) && read_next_stop_changes(loader);
+    view = loader_accept_option(loader, "view");
+    return (!view || loader_parse_view_name(loader, view, &tour->view)) &&
+           read_next_stop_changes(loader);
 }
 
 static bool read_tour_stop_line(struct experiment_loader *loader)
 {
     struct experiment_tour *tour = get_last_tour(loader);
     if (tour->stop_count && !loader->has_button)
-        return loader_fail(loader, ERROR_EXPLORE_ORDER, "tour stop", "tour button");
-    if (!loader_check_room(loader, tour->stop_count, EXPERIMENT_STOPS, "tour stop"))
+        return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "tour stop", "tour button");
+    if (!loader_check_list_capacity(loader, tour->stop_count, EXPERIMENT_STOPS, "tour stop"))
         return false;
     struct experiment_stop *stop = &tour->stops[tour->stop_count++];
     *stop = loader->next_stop;
     stop->line = loader->command.line;
     loader->has_button = false;
     loader->next_stop.detail = NULL;
-    if (!loader_take_text(loader, stop->tab, &stop->text) ||
-        !loader_take_stop_options(loader, stop))
+    if (!loader_read_headline_and_detail(loader, stop->tab, &stop->text) ||
+        !loader_read_tour_stop_options(loader, stop))
         return false;
-    const char *moment = loader_take_option(loader, "moment");
+    const char *moment = loader_accept_option(loader, "moment");
     if (!moment)
-        return loader_check_end(loader);
+        return loader_expect_end_of_line(loader);
     if (!value_parse(moment, UNIT_DURATION, NULL, &stop->moment_ns, &loader->error))
-        return loader_place_error(loader);
+        return loader_fail_at_last_word(loader);
     const struct experiment_plan *plan = &stop->plan;
     if (!plan->fault_count || stop->moment_ns < plan->faults[plan->fault_count - 1].time_ns ||
         stop->moment_ns > plan_get_end_ns(loader->experiment, plan))
-        return loader_fail(loader, ERROR_EXPLORE_MOMENT, moment, NULL);
-    return loader_check_end(loader);
+        return loader_fail_with_error(loader, ERROR_EXPLORE_MOMENT, moment, NULL);
+    return loader_expect_end_of_line(loader);
 }
 
 static bool read_tour_button_line(struct experiment_loader *loader)
@@ -171,14 +174,14 @@ static bool read_tour_button_line(struct experiment_loader *loader)
     struct experiment_stop *stop = get_last_tour_stop(loader);
     const char *missing;
     if (!stop || loader->has_button)
-        return loader_fail(loader, ERROR_EXPLORE_ORDER, "tour button", "tour stop");
+        return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "tour button", "tour stop");
     loader->has_button = true;
-    if (!loader_take_label(loader, &stop->button))
+    if (!loader_read_label(loader, &stop->button))
         return false;
     /* In a stepper, the next stop may only set another task. */
     return loader->word < loader->command.count || experiment_is_stepper(loader->experiment)
                ? read_next_stop_changes(loader)
-               : loader_take_word(loader, &missing);
+               : loader_read_word(loader, &missing);
 }
 
 static bool read_tour_expect_line(struct experiment_loader *loader)
@@ -187,8 +190,9 @@ static bool read_tour_expect_line(struct experiment_loader *loader)
     struct command condition;
     char text[COMMAND_BYTES] = "";
     if (!stop || loader->has_button)
-        return loader_fail(loader, ERROR_EXPLORE_ORDER, "tour expect", "tour stop");
-    if (!loader_check_room(loader, stop->expect_count, EXPERIMENT_STOP_EXPECTS, "tour expect"))
+        return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "tour expect", "tour stop");
+    if (!loader_check_list_capacity(loader, stop->expect_count, EXPERIMENT_STOP_EXPECTS,
+                                    "tour expect"))
         return false;
     command_tail(&condition, &loader->command, loader->word++);
     language_join(&TEXT(text), &condition);
@@ -199,8 +203,9 @@ static bool read_tour_hint_line(struct experiment_loader *loader)
 {
     struct experiment_stop *stop = get_last_tour_stop(loader);
     if (!stop || loader->has_button || !stop->is_challenge)
-        return loader_fail(loader, ERROR_EXPLORE_ORDER, "tour hint", "tour stop \"...\" challenge");
-    return loader_take_hint(loader, &stop->hint) && loader_check_end(loader);
+        return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "tour hint",
+                                      "tour stop \"...\" challenge");
+    return loader_read_hint(loader, &stop->hint) && loader_expect_end_of_line(loader);
 }
 
 /* Each word is a control, `CONTROL:VALUE,...`, the key of an action or the metric of a measure. */
@@ -209,7 +214,7 @@ static bool read_hidden_items(struct experiment_loader *loader, struct experimen
     const struct experiment *experiment = loader->experiment;
     const char *word;
     do {
-        if (!loader_take_word(loader, &word))
+        if (!loader_read_word(loader, &word))
             return false;
         struct experiment_filter filter = {0};
         int action = experiment_find_action(experiment, word);
@@ -217,14 +222,14 @@ static bool read_hidden_items(struct experiment_loader *loader, struct experimen
         uint32_t measures = 0;
         for (int i = 0; i < experiment->measure_count; i++)
             if (experiment->measures[i].probe == experiment_find_probe(experiment, word))
-                measures |= set_of_one(i);
+                measures |= bitset_make_single(i);
         if (control != EXPERIMENT_NONE)
-            mask->controls |= set_of_one(control);
+            mask->controls |= bitset_make_single(control);
         else if (action != EXPERIMENT_NONE)
-            mask->actions |= set_of_one(action);
+            mask->actions |= bitset_make_single(action);
         else if (!measures && !strchr(word, ':'))
-            return loader_fail(loader, ERROR_EXPLORE_HIDE, word, NULL);
-        else if (!measures && !loader_add_when(loader, word, &filter))
+            return loader_fail_with_error(loader, ERROR_EXPLORE_HIDE, word, NULL);
+        else if (!measures && !loader_parse_when_filter(loader, word, &filter))
             return false;
         mask->measures |= measures;
         for (int i = 0; i < EXPERIMENT_CONTROLS; i++)
@@ -236,12 +241,12 @@ static bool read_hidden_items(struct experiment_loader *loader, struct experimen
 bool loader_read_tour_line(struct experiment_loader *loader)
 {
     const char *verb;
-    if (!loader_take_word(loader, &verb))
+    if (!loader_read_word(loader, &verb))
         return false;
     if (strcmp(verb, "start") == 0)
         return read_tour_start_line(loader);
     if (!loader->experiment->tour_count)
-        return loader_fail(loader, ERROR_EXPLORE_ORDER, verb, "tour start");
+        return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, verb, "tour start");
     if (strcmp(verb, "stop") == 0)
         return read_tour_stop_line(loader);
     if (strcmp(verb, "button") == 0)
@@ -254,6 +259,6 @@ bool loader_read_tour_line(struct experiment_loader *loader)
         return read_hidden_items(loader, &get_last_tour(loader)->later);
     if (strcmp(verb, "hide") == 0)
         return read_hidden_items(loader, &get_last_tour(loader)->hidden);
-    return loader_fail(loader, ERROR_NOT_A_CHOICE, verb,
-                       "start|stop|button|expect|hint|later|hide");
+    return loader_fail_with_error(loader, ERROR_NOT_A_CHOICE, verb,
+                                  "start|stop|button|expect|hint|later|hide");
 }

@@ -10,7 +10,7 @@
 #define LABEL_MAX_CELLS 40
 #define TEXT_MAX_CELLS  300
 
-const char *loader_keep_string(struct experiment_loader *loader, const char *string, size_t bytes)
+const char *loader_copy_string(struct experiment_loader *loader, const char *string, size_t bytes)
 {
     struct experiment *experiment = loader->experiment;
     experiment->strings =
@@ -18,62 +18,65 @@ const char *loader_keep_string(struct experiment_loader *loader, const char *str
     return experiment->strings[experiment->string_count++] = xstrndup(string, bytes);
 }
 
-bool loader_place_error(struct experiment_loader *loader)
+bool loader_fail_at_last_word(struct experiment_loader *loader)
 {
     loader->error.word = (uint16_t)(loader->word - 1);
     loader->error.byte = 0;
     return false;
 }
 
-bool loader_fail(struct experiment_loader *loader, const struct error_code *id, const char *a,
-                 const char *b)
+bool loader_fail_with_error(struct experiment_loader *loader, const struct error_code *id,
+                            const char *a, const char *b)
 {
     error_set(&loader->error, id, 0, a, b);
-    return loader_place_error(loader);
+    return loader_fail_at_last_word(loader);
 }
 
-bool loader_check_room(struct experiment_loader *loader, int count, int max, const char *what)
+bool loader_check_list_capacity(struct experiment_loader *loader, int count, int max,
+                                const char *what)
 {
-    return count < max || loader_fail(loader, ERROR_LESSON_MOST, what, GROUPED((uint64_t)max));
+    return count < max ||
+           loader_fail_with_error(loader, ERROR_LESSON_MOST, what, GROUPED((uint64_t)max));
 }
 
-bool loader_check_end(struct experiment_loader *loader)
+bool loader_expect_end_of_line(struct experiment_loader *loader)
 {
     return loader->word >= loader->command.count ||
-           loader_fail(loader, ERROR_EXTRA_WORD, command_word(&loader->command, loader->word++),
-                       loader->usage);
+           loader_fail_with_error(loader, ERROR_EXTRA_WORD,
+                                  command_word(&loader->command, loader->word++), loader->usage);
 }
 
-bool loader_take_word(struct experiment_loader *loader, const char **word)
+bool loader_read_word(struct experiment_loader *loader, const char **word)
 {
     *word = command_word(&loader->command, loader->word);
     if (loader->word >= loader->command.count)
-        return loader_fail(loader, ERROR_MISSING_WORD,
-                           command_word(&loader->command, loader->word - 1), loader->usage);
+        return loader_fail_with_error(loader, ERROR_MISSING_WORD,
+                                      command_word(&loader->command, loader->word - 1),
+                                      loader->usage);
     loader->word++;
     return true;
 }
 
 /* A name appears in links, which are read without regard to case. */
-bool loader_take_name(struct experiment_loader *loader, const char **name)
+bool loader_read_name(struct experiment_loader *loader, const char **name)
 {
-    if (!loader_take_word(loader, name))
+    if (!loader_read_word(loader, name))
         return false;
     size_t bytes = strspn(*name, "abcdefghijklmnopqrstuvwxyz0123456789-_.");
     if (!bytes || (*name)[bytes] || bytes >= NAME_BYTES)
-        return loader_fail(loader, ERROR_EXPLORE_NAME, *name, NULL);
-    *name = loader_keep_string(loader, *name, bytes);
+        return loader_fail_with_error(loader, ERROR_EXPLORE_NAME, *name, NULL);
+    *name = loader_copy_string(loader, *name, bytes);
     return true;
 }
 
-bool loader_take_flag(struct experiment_loader *loader, const char *flag)
+bool loader_accept_flag(struct experiment_loader *loader, const char *flag)
 {
     bool matches = strcmp(command_word(&loader->command, loader->word), flag) == 0;
     loader->word += matches;
     return matches;
 }
 
-const char *loader_take_option(struct experiment_loader *loader, const char *key)
+const char *loader_accept_option(struct experiment_loader *loader, const char *key)
 {
     const char *word = command_word(&loader->command, loader->word);
     size_t bytes = strlen(key);
@@ -88,10 +91,10 @@ static bool validate_and_copy_text(struct experiment_loader *loader, const char 
                                    size_t max_cells, const char **kept)
 {
     if (!words[0])
-        return loader_fail(loader, ERROR_EXPLORE_LABEL, loader->usage, NULL);
+        return loader_fail_with_error(loader, ERROR_EXPLORE_LABEL, loader->usage, NULL);
     if (text_cells(words, strlen(words)) > max_cells)
-        return loader_fail(loader, ERROR_EXPLORE_LONG, GROUPED(max_cells), NULL);
-    char *copy = (char *)loader_keep_string(loader, words, strlen(words));
+        return loader_fail_with_error(loader, ERROR_EXPLORE_LONG, GROUPED(max_cells), NULL);
+    char *copy = (char *)loader_copy_string(loader, words, strlen(words));
     for (char *open = copy, *close;
          (open = strchr(open, '`')) && (close = strchr(open + 1, '`'));) {
         *open = '\x03';
@@ -105,24 +108,24 @@ static bool read_translated_text(struct experiment_loader *loader, size_t max_ce
                                  struct words *to)
 {
     const char *english, *korean;
-    if (!loader_take_word(loader, &english))
+    if (!loader_read_word(loader, &english))
         return false;
     /* Without this rule, a forgotten label would swallow the first word of the commands. */
     if (!loader->command.words[loader->word - 1].quoted)
-        return loader_fail(loader, ERROR_EXPLORE_LABEL, loader->usage, NULL);
+        return loader_fail_with_error(loader, ERROR_EXPLORE_LABEL, loader->usage, NULL);
     if (!validate_and_copy_text(loader, english, max_cells, &to->in[LANGUAGE_EN]))
         return false;
     to->in[LANGUAGE_KO] = to->in[LANGUAGE_EN];
-    korean = loader_take_option(loader, "ko");
+    korean = loader_accept_option(loader, "ko");
     return !korean || validate_and_copy_text(loader, korean, max_cells, &to->in[LANGUAGE_KO]);
 }
 
-bool loader_take_label(struct experiment_loader *loader, struct words *label)
+bool loader_read_label(struct experiment_loader *loader, struct words *label)
 {
     return read_translated_text(loader, LABEL_MAX_CELLS, label);
 }
 
-bool loader_take_hint(struct experiment_loader *loader, struct words *hint)
+bool loader_read_hint(struct experiment_loader *loader, struct words *hint)
 {
     return read_translated_text(loader, TEXT_MAX_CELLS, hint);
 }
@@ -135,13 +138,13 @@ int loader_add_probe(struct experiment_loader *loader, const char *metric)
     if (index != EXPERIMENT_NONE)
         return index;
     if (!metric_name_parse(&name, metric) || name.variants[0] || name.scope == OWNER_SEARCH) {
-        loader_fail(loader, ERROR_NOT_A_METRIC, metric, NULL);
+        loader_fail_with_error(loader, ERROR_NOT_A_METRIC, metric, NULL);
         return EXPERIMENT_NONE;
     }
-    if (!loader_check_room(loader, experiment->probe_count, EXPERIMENT_PROBES, "METRIC"))
+    if (!loader_check_list_capacity(loader, experiment->probe_count, EXPERIMENT_PROBES, "METRIC"))
         return EXPERIMENT_NONE;
     experiment->probes[experiment->probe_count] = (struct experiment_probe){
-        loader_keep_string(loader, metric, strlen(metric)), false, loader->command.line};
+        loader_copy_string(loader, metric, strlen(metric)), false, loader->command.line};
     return experiment->probe_count++;
 }
 
@@ -167,14 +170,15 @@ static bool check_placeholder(void *user, const char *placeholder, struct text *
         text_add_bytes(&TEXT(row), placeholder, (size_t)(colon - placeholder));
     if (colon && (check->tab == EXPERIMENT_NONE || experiment_is_stepper(experiment) ||
                   experiment_find_value(&experiment->controls[check->tab], row) == EXPERIMENT_NONE))
-        check->failed = !loader_fail(check->loader, ERROR_EXPLORE_ROW, row, NULL);
+        check->failed = !loader_fail_with_error(check->loader, ERROR_EXPLORE_ROW, row, NULL);
     else
         check->failed =
             loader_add_probe(check->loader, colon ? colon + 1 : placeholder) == EXPERIMENT_NONE;
     return true;
 }
 
-bool loader_take_text(struct experiment_loader *loader, int tab, struct experiment_text *text)
+bool loader_read_headline_and_detail(struct experiment_loader *loader, int tab,
+                                     struct experiment_text *text)
 {
     struct placeholder_check check = {loader, tab, false};
     struct words whole = {{"", ""}};
@@ -185,51 +189,51 @@ bool loader_take_text(struct experiment_loader *loader, int tab, struct experime
         size_t bytes = lesson_sentence_length(words);
         char ignored[1];
         lesson_prose(&TEXT(ignored), words, check_placeholder, &check);
-        text->headline.in[language] = loader_keep_string(loader, words, bytes);
+        text->headline.in[language] = loader_copy_string(loader, words, bytes);
         text->detail.in[language] = words + bytes + strspn(words + bytes, " ");
     }
     return !check.failed;
 }
 
-bool loader_take_view(struct experiment_loader *loader, const char *word, const char **view)
+bool loader_parse_view_name(struct experiment_loader *loader, const char *word, const char **view)
 {
-    *view = loader_keep_string(loader, word, strlen(word));
+    *view = loader_copy_string(loader, word, strlen(word));
     return strcmp(word, "map") == 0 || lesson_view_known(word) ||
-           loader_fail(loader, ERROR_EXPLORE_VIEW, word, NULL);
+           loader_fail_with_error(loader, ERROR_EXPLORE_VIEW, word, NULL);
 }
 
-bool loader_add_when(struct experiment_loader *loader, const char *words,
-                     struct experiment_filter *filter)
+bool loader_parse_when_filter(struct experiment_loader *loader, const char *words,
+                              struct experiment_filter *filter)
 {
     const struct experiment *experiment = loader->experiment;
     const char *values = strchr(words, ':');
     char name[2 * NAME_BYTES] = "";
     if (!values || !values[1 + strspn(values + 1, ", ")])
-        return loader_fail(loader, ERROR_EXPLORE_WHEN, words, NULL);
+        return loader_fail_with_error(loader, ERROR_EXPLORE_WHEN, words, NULL);
     text_add_bytes(&TEXT(name), words, (size_t)(values++ - words));
-    int control = plan_read_control(experiment, name, &loader->error);
+    int control = plan_parse_control_name(experiment, name, &loader->error);
     if (control == EXPERIMENT_NONE)
-        return loader_place_error(loader);
+        return loader_fail_at_last_word(loader);
     while (text_list_next(&values, name, sizeof name)) {
         struct experiment_plan plan = experiment->defaults;
         if (!plan_choose_value(experiment, &plan, control, name, &loader->error))
-            return loader_place_error(loader);
+            return loader_fail_at_last_word(loader);
         if (experiment->controls[control].values[plan.values[control]].is_typed)
-            return loader_fail(loader, ERROR_EXPLORE_WHEN, words, NULL);
-        filter->values[control] |= (uint8_t)set_of_one(plan.values[control]);
+            return loader_fail_with_error(loader, ERROR_EXPLORE_WHEN, words, NULL);
+        filter->values[control] |= (uint8_t)bitset_make_single(plan.values[control]);
     }
     return true;
 }
 
-bool loader_add_tabs(struct experiment_loader *loader, const char *words,
-                     struct experiment_filter *filter)
+bool loader_parse_tab_filter(struct experiment_loader *loader, const char *words,
+                             struct experiment_filter *filter)
 {
     char name[2 * NAME_BYTES];
     while (text_list_next(&words, name, sizeof name)) {
-        int control = plan_read_control(loader->experiment, name, &loader->error);
+        int control = plan_parse_control_name(loader->experiment, name, &loader->error);
         if (control == EXPERIMENT_NONE)
-            return loader_place_error(loader);
-        filter->tabs |= set_of_one(control);
+            return loader_fail_at_last_word(loader);
+        filter->tabs |= bitset_make_single(control);
     }
     return true;
 }
@@ -241,8 +245,8 @@ bool loader_read_condition(struct experiment_loader *loader, const char *text,
     uint16_t comparison;
     if (!language_split(&words, text, 0, &loader->error) || words.count < 3 ||
         !language_operator(&words, 1, &comparison, &loader->error))
-        return loader_fail(loader, ERROR_EXPLORE_CONDITION, text, NULL);
-    *condition = (struct experiment_condition){loader_keep_string(loader, text, strlen(text)),
+        return loader_fail_with_error(loader, ERROR_EXPLORE_CONDITION, text, NULL);
+    *condition = (struct experiment_condition){loader_copy_string(loader, text, strlen(text)),
                                                loader->command.line};
     return loader_add_probe(loader, command_word(&words, 0)) != EXPERIMENT_NONE;
 }

@@ -140,7 +140,7 @@ static bool are_action_targets_valid(const struct experiment_run *run, int actio
     return true;
 }
 
-bool experiment_run_finds_targets(const struct experiment_run *run, int action)
+bool experiment_run_has_action_targets(const struct experiment_run *run, int action)
 {
     return are_action_targets_valid(run, action, false);
 }
@@ -148,7 +148,7 @@ bool experiment_run_finds_targets(const struct experiment_run *run, int action)
 bool experiment_run_allows_action(const struct experiment_run *run, int action)
 {
     for (int i = 0; run->experiment->actions[action].once && i < run->next_fault; i++)
-        if (run->plan.faults[i].action == action && !set_has(run->result.skipped, i))
+        if (run->plan.faults[i].action == action && !bitset_contains(run->result.skipped, i))
             return false;
     return are_action_targets_valid(run, action, true);
 }
@@ -186,7 +186,7 @@ static void read_probe_metrics(struct experiment_run *run, bool before)
         const struct experiment_probe *probe = &experiment->probes[i];
         if (before == (probe->before && run->plan.fault_count) &&
             session_figure(run->session, probe->metric, &run->result.figures[i]))
-            run->result.known |= set_of_one(i);
+            run->result.known |= bitset_make_single(i);
     }
 }
 
@@ -250,7 +250,7 @@ bool experiment_run_advance(struct experiment_run *run, uint64_t until_ns, uint6
         if (experiment_run_allows_action(run, fault->action))
             experiment_run_force_action(run, fault->action);
         else
-            run->result.skipped |= set_of_one(run->next_fault);
+            run->result.skipped |= bitset_make_single(run->next_fault);
         run->next_fault++;
     }
     return true;
@@ -267,7 +267,7 @@ static bool is_any_client_down(const struct world *world)
     return false;
 }
 
-void experiment_run_measure(struct experiment_run *run)
+void experiment_run_measure_results(struct experiment_run *run)
 {
     const struct experiment *experiment = run->experiment;
     if (run->result.error.id)
@@ -277,7 +277,7 @@ void experiment_run_measure(struct experiment_run *run)
     for (int i = 0; i < experiment->condition_count; i++)
         if (session_holds_in(run->session, 0, experiment->conditions[i].text, &(struct value){0},
                              &(bool){false}))
-            run->result.conditions |= set_of_one(i);
+            run->result.conditions |= bitset_make_single(i);
 }
 
 void experiment_append_error(struct text *to, const struct experiment *experiment,
@@ -305,7 +305,7 @@ static void append_print_commands(struct text *to, const struct experiment *expe
     for (int i = 0; i < experiment->measure_count; i++) {
         const struct experiment_probe *probe = &experiment->probes[experiment->measures[i].probe];
         if (before == (probe->before && plan->fault_count) &&
-            set_has(result->known, experiment->measures[i].probe))
+            bitset_contains(result->known, experiment->measures[i].probe))
             text_printf(to, "print %s\n", probe->metric);
     }
 }
@@ -345,7 +345,7 @@ char *experiment_make_script(const struct experiment *experiment,
         append_run_command(&script, &now_ns, time_ns);
         if (is_end || i == 0)
             append_print_commands(&script, experiment, plan, result, !is_end);
-        if (!is_end && !set_has(result->skipped, i))
+        if (!is_end && !bitset_contains(result->skipped, i))
             experiment_append_commands(&script, experiment, plan, plan->faults[i].action);
     }
     assert(!script.cut);

@@ -39,9 +39,9 @@ bool experiment_run_open(struct experiment_run *run, const struct experiment *ex
  * `until_ns` and its faults have happened, or if the run has failed. */
 bool experiment_run_advance(struct experiment_run *run, uint64_t until_ns, uint64_t max_events);
 /* Completes the result. Call it at plan_get_end_ns(). */
-void experiment_run_measure(struct experiment_run *run);
+void experiment_run_measure_results(struct experiment_run *run);
 /* Returns whether the action and its targets exist under the plan's values. */
-bool experiment_run_finds_targets(const struct experiment_run *run, int action);
+bool experiment_run_has_action_targets(const struct experiment_run *run, int action);
 /* Returns whether they exist, and the targets are now in a state that allows the action. */
 bool experiment_run_allows_action(const struct experiment_run *run, int action);
 /* Runs the action's commands now, even if it is not allowed. A failure is the run's error. */

@@ -309,7 +309,8 @@ bool incident_world_read(struct incident *incident, enum language language, stru
         size_t bytes = language_line_bytes(at);
         uint32_t count = language_line_count(at, bytes);
         if (!line_read(&reading, at, bytes, number, &script)) {
-            pasted_explain_line(&reading.error, &reading.command, incident->world, PASTED_WORLD);
+            diagnose_paste_error_in_line(&reading.error, &reading.command, incident->world,
+                                         PASTED_WORLD);
             return incident_fail(why, incident->path, &reading.command, &reading.error, language);
         }
         text_add_repeated(&script, '\n', count);

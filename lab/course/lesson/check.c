@@ -113,7 +113,7 @@ void check_fail_listing(struct check *check, struct spot spot, const struct erro
     char words[1024];
     struct text text = TEXT(words);
     struct error explained = *error;
-    if (pasted_explain_arguments(&explained))
+    if (diagnose_paste_error_in_arguments(&explained))
         list = "";
     add_location(&text, &spot);
     error_add(&text, &explained, check->language);

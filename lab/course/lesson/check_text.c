@@ -206,7 +206,7 @@ static void pasted_markup_warn(struct check *check, const struct lesson_text *te
         struct error error = {.id = ERROR_LESSON_STEP, .line = ++number};
         line++;
         if ((strncmp(line, "##", 2) == 0 || strncmp(line, "```lab", 6) == 0) &&
-            pasted_explain_line(&error, NULL, text->source, PASTED_MARKDOWN)) {
+            diagnose_paste_error_in_line(&error, NULL, text->source, PASTED_MARKDOWN)) {
             struct spot spot = spot_text(text, number, NULL);
             spot.column = error.column;
             check_warn(check, spot, error.id, error.arguments[0], NULL);

@@ -57,8 +57,8 @@ bool reading_fail(struct reading *reading, uint32_t line, uint32_t column,
     error.line = line;
     error.column = column;
     if (reading->source)
-        pasted_explain_line(&error, NULL, reading->source,
-                            reading->is_in_fence ? PASTED_COMMANDS : PASTED_MARKDOWN);
+        diagnose_paste_error_in_line(&error, NULL, reading->source,
+                                     reading->is_in_fence ? PASTED_COMMANDS : PASTED_MARKDOWN);
     text_printf(reading->why, "%s:%u:%u: ", reading->path, line, error.column);
     const char *own = reading->more ? reading->more->sentence(error.id, reading->language) : NULL;
     if (own)

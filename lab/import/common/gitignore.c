@@ -41,12 +41,12 @@ static void gitignore_parse_rule(struct gitignore *ignore, size_t folder_bytes, 
     ignore->rules[ignore->count++] = rule;
 }
 
-void gitignore_push(struct gitignore *ignore, const char *folder)
+void gitignore_load_folder_rules(struct gitignore *ignore, const char *folder)
 {
     char *path = path_join(folder, ".gitignore");
     struct stat status;
     /* Git does not follow a .gitignore that is a symbolic link. */
-    char *text = !gitignore_is_exhausted(ignore) && lstat(path, &status) == 0 &&
+    char *text = !gitignore_is_over_work_limit(ignore) && lstat(path, &status) == 0 &&
                          S_ISREG(status.st_mode) && status.st_size <= PROJECT_FILE_BYTES_MAX
                      ? project_read(path)
                      : NULL;
@@ -60,7 +60,7 @@ void gitignore_push(struct gitignore *ignore, const char *folder)
     free(path);
 }
 
-void gitignore_truncate(struct gitignore *ignore, uint32_t count)
+void gitignore_truncate_rules(struct gitignore *ignore, uint32_t count)
 {
     assert(count <= ignore->count);
     while (ignore->count > count)
@@ -71,7 +71,7 @@ void gitignore_truncate(struct gitignore *ignore, uint32_t count)
     }
 }
 
-bool gitignore_is_exhausted(const struct gitignore *ignore)
+bool gitignore_is_over_work_limit(const struct gitignore *ignore)
 {
     return ignore->work > WORK_MAX;
 }
@@ -101,7 +101,7 @@ static bool segment_matches_glob(struct gitignore *ignore, const char *pattern, 
 static bool path_matches_pattern(struct gitignore *ignore, const char *pattern, const char *path)
 {
     const char *retry_pattern = NULL, *retry_path = NULL;
-    while (*path && !gitignore_is_exhausted(ignore)) {
+    while (*path && !gitignore_is_over_work_limit(ignore)) {
         ignore->work++;
         if (strcmp(pattern, "**") == 0)
             return true;
@@ -124,7 +124,7 @@ static bool path_matches_pattern(struct gitignore *ignore, const char *pattern, 
 bool gitignore_matches(struct gitignore *ignore, const char *path, bool is_folder)
 {
     const char *name = path_base(path);
-    for (uint32_t i = ignore->count; i-- > 0 && !gitignore_is_exhausted(ignore);) {
+    for (uint32_t i = ignore->count; i-- > 0 && !gitignore_is_over_work_limit(ignore);) {
         const struct gitignore_rule *rule = &ignore->rules[i];
         assert(path + rule->folder_bytes <= name);
         ignore->work++;

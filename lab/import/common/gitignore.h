@@ -14,12 +14,12 @@ struct gitignore {
 
 /* Adds the rules of the folder's .gitignore, if it has one.  The folder's path is empty or ends
  * with a slash, and every path that is matched while its rules exist must start with it. */
-void gitignore_push(struct gitignore *ignore, const char *folder);
+void gitignore_load_folder_rules(struct gitignore *ignore, const char *folder);
 /* Removes all but the first `count` rules. */
-void gitignore_truncate(struct gitignore *ignore, uint32_t count);
+void gitignore_truncate_rules(struct gitignore *ignore, uint32_t count);
 /* Whether the rules ignore this path itself.  The caller checks the folders above it. */
 bool gitignore_matches(struct gitignore *ignore, const char *path, bool is_folder);
 /* Whether matching has taken too long.  From then on, no path is ignored. */
-bool gitignore_is_exhausted(const struct gitignore *ignore);
+bool gitignore_is_over_work_limit(const struct gitignore *ignore);
 
 #endif

@@ -136,7 +136,7 @@ static bool walk(struct project *project, struct import *import, const char *fol
     DIR *list = opendir(folder[0] ? folder : ".");
     bool fits = true;
     const uint32_t outer_rules = project->ignore.count;
-    gitignore_push(&project->ignore, folder);
+    gitignore_load_folder_rules(&project->ignore, folder);
     if (!list && depth > 0)
         import_note(import, "%s: %s", import_short_path(import, folder), strerror(errno));
     for (const struct dirent *entry; list && fits && (entry = readdir(list)) != NULL;) {
@@ -169,7 +169,7 @@ static bool walk(struct project *project, struct import *import, const char *fol
     }
     if (list)
         closedir(list);
-    gitignore_truncate(&project->ignore, outer_rules);
+    gitignore_truncate_rules(&project->ignore, outer_rules);
     return fits;
 }
 
@@ -217,7 +217,7 @@ void project_ignored_note(struct project *project, struct import *import)
     struct variables *ignored = &project->ignored;
     char names[400];
     struct text text = TEXT_CLEARED(names);
-    if (gitignore_is_exhausted(&project->ignore))
+    if (gitignore_is_over_work_limit(&project->ignore))
         import_note(
             import, "%s",
             tr(import->language,

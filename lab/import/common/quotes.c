@@ -49,7 +49,7 @@ void typographic_quotes_strip_lines(struct import *import, struct source_line st
         char *line = xstrndup(from, bytes), *value = line + strcspn(line, "=:#!");
         if ((*value == '=' || *value == ':') &&
             value_strip_typographic_quotes(value + 1 + strspn(value + 1, " \t")) && !has_note) {
-            typographic_quotes_note(import, start);
+            typographic_quotes_add_note(import, start);
             has_note = true;
         }
         from += bytes + has_newline;
@@ -62,7 +62,7 @@ void typographic_quotes_strip_lines(struct import *import, struct source_line st
     *to = 0;
 }
 
-void typographic_quotes_note(struct import *import, struct source_line first)
+void typographic_quotes_add_note(struct import *import, struct source_line first)
 {
     import_note(import,
                 tr(import->language,

@@ -10,6 +10,6 @@ bool typographic_quotes_strip(char *text);
 /* Does the same for each line of a .env or .properties file, and adds the note if needed. */
 void typographic_quotes_strip_lines(struct import *import, struct source_line start, char *text);
 /* Adds a note that names the quotes.  It omits the value, which may be a secret. */
-void typographic_quotes_note(struct import *import, struct source_line first);
+void typographic_quotes_add_note(struct import *import, struct source_line first);
 
 #endif

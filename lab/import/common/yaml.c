@@ -361,8 +361,8 @@ bool yaml_add(struct yaml *yaml, const char *text, yaml_value *root)
                     sentence);
     }
     if (good && builder.quotes_line != 0)
-        typographic_quotes_note(yaml->import,
-                                (struct source_line){yaml->import->file, builder.quotes_line});
+        typographic_quotes_add_note(yaml->import,
+                                    (struct source_line){yaml->import->file, builder.quotes_line});
     *root = good && yaml->value_count > before ? before + 1 : 0;
     return good;
 }

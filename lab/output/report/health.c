@@ -25,7 +25,7 @@ static const struct failure_row {
     {KIND_MACHINE, "tcp_listen_overflows", "accept queue overflows", "accept 큐 오버플로"},
 };
 
-void connections_report(struct world *world, struct text *text, enum language language)
+void report_user_connections(struct world *world, struct text *text, enum language language)
 {
     static const char *const rows[][3] = {
         {"connections", "users connected", "연결된 사용자"},
@@ -64,7 +64,7 @@ static const char *describe_downtime(const struct world *world, uint32_t id, enu
                              : NULL;
 }
 
-void failures_report(struct world *world, struct text *text, enum language language)
+void report_component_failures(struct world *world, struct text *text, enum language language)
 {
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
         const struct component *component = component_at(world, id);

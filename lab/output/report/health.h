@@ -5,8 +5,8 @@
 #include "sim/engine/world.h"
 
 /* Appends how many users of each WebSocket client are connected. */
-void connections_report(struct world *world, struct text *text, enum language language);
+void report_user_connections(struct world *world, struct text *text, enum language language);
 /* Appends each component that is out of service, has died or has turned work away. */
-void failures_report(struct world *world, struct text *text, enum language language);
+void report_component_failures(struct world *world, struct text *text, enum language language);
 
 #endif

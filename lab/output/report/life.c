@@ -444,7 +444,7 @@ static bool life_read(struct session *session, uint32_t variant, struct life *li
     if (session->hidden)
         return error_set(error, ERROR_HIDDEN, 0, "trace-write");
     if (write == 0 || write > world->writes || !history ||
-        !ledger_of_now(world, write, &life->ledger))
+        !ledger_get_current_write_state(world, write, &life->ledger))
         return no_write(world, words, error);
     if (!history_replay(history, world, history_before_write(history, write), heard, life))
         return error_set(error, ERROR_WORLD_MEMORY, 0, NULL);

@@ -33,18 +33,18 @@ static void open_script_in_sandbox(struct model *model, const char *path, const 
 
 /* --- Opening ---------------------------------------------------------------------------------- */
 
-struct experiment *explore_request_load(const struct explore_request *request,
-                                        const struct experiment_tour **tour,
-                                        struct explore_position *position, enum language language,
-                                        struct text *why)
+struct experiment *explore_load_experiment(const struct explore_request *request,
+                                           const struct experiment_tour **tour,
+                                           struct explore_position *position,
+                                           enum language language, struct text *why)
 {
     struct error error;
     struct experiment *experiment =
-        experiment_open_named(request->name, request->is_trusted, tour, language, why);
+        experiment_open_by_name_or_path(request->name, request->is_trusted, tour, language, why);
     if (!experiment)
         return NULL;
-    if (!explore_read_position(position, experiment, request->words, request->word_count,
-                               request->compared, &error))
+    if (!explore_parse_position(position, experiment, request->words, request->word_count,
+                                request->compared, &error))
         error_add(why, &error, language);
     else if (experiment->is_built_in || experiment_check_builds(experiment, language, why))
         return experiment;
@@ -52,7 +52,7 @@ struct experiment *explore_request_load(const struct explore_request *request,
     return NULL;
 }
 
-bool explore_request_open(struct model *model, const struct explore_request *request)
+bool explore_open_from_request(struct model *model, const struct explore_request *request)
 {
     static const struct explore_host host = {.open_sandbox = open_script_in_sandbox};
     struct explore_position position;
@@ -60,7 +60,7 @@ bool explore_request_open(struct model *model, const struct explore_request *req
     char why[LINE_BYTES] = "";
     struct error error;
     struct experiment *experiment =
-        explore_request_load(request, &options.tour, &position, model->language, &TEXT(why));
+        explore_load_experiment(request, &options.tour, &position, model->language, &TEXT(why));
     if (!experiment) {
         model_tell(model, "%s", why);
         return false;
@@ -69,19 +69,19 @@ bool explore_request_open(struct model *model, const struct explore_request *req
     model_show_first(model, &experiment_screen);
     explore_open(model, experiment, &options);
     /* A link may be older than the code, so its order is played as far as it is possible. */
-    if (stepper_find_impossible_move(explore_of(model), position.order, &error))
+    if (stepper_find_impossible_move(explore_get_state(model), position.order, &error))
         error_add(&TEXT_CLEARED(model->message), &error, model->language);
     return true;
 }
 
-bool explore_address_open(struct model *model, const struct address *address)
+bool explore_open_from_address(struct model *model, const struct address *address)
 {
     char words[MAX_LINK_WORDS][ADDRESS_NAME_BYTES] = {""};
     const char *list = address->explore, *pointers[MAX_LINK_WORDS];
     int count = 0;
     for (; count < MAX_LINK_WORDS && text_list_next(&list, words[count], sizeof words[0]); count++)
         pointers[count] = words[count];
-    return explore_request_open(
+    return explore_open_from_request(
         model,
         &(struct explore_request){.name = words[0],
                                   .words = pointers + 1,
@@ -93,14 +93,14 @@ static void open_built_in_experiment(struct model *model, uint64_t index)
 {
     char names[EXPERIMENTS_BUILT_IN_MAX][NAME_BYTES];
     if (index < (uint64_t)experiment_list_built_in(names))
-        explore_request_open(model, &(struct explore_request){.name = names[index]});
+        explore_open_from_request(model, &(struct explore_request){.name = names[index]});
 }
 
 /* --- The screen ------------------------------------------------------------------------------- */
 
 static void draw_experiment(const struct model *model, struct canvas *canvas)
 {
-    const struct experiment *experiment = explore_of(model)->experiment;
+    const struct experiment *experiment = explore_get_state(model)->experiment;
     const struct page_header header = {
         .title = experiment ? experiment->title.in[model->language] : NULL,
         .right = tr(model->language, UI_YOU("Explore"), UI_YOU("실험"))};
@@ -109,8 +109,8 @@ static void draw_experiment(const struct model *model, struct canvas *canvas)
 
 static enum plain_way run_plain_experiment(struct model *model)
 {
-    puts(explore_of(model)->experiment->title.in[model->language]);
-    return explore_run_plain(model);
+    puts(explore_get_state(model)->experiment->title.in[model->language]);
+    return explore_run_plain_mode(model);
 }
 
 static const struct action experiment_keys[] = {
@@ -125,11 +125,11 @@ const struct screen experiment_screen = {.name = "experiment",
                                          .back = TO_HOME,
                                          .draw = draw_experiment,
                                          .keys = experiment_keys,
-                                         .step = explore_step_value,
+                                         .step = explore_select_adjacent_value,
                                          .row_clicked = explore_click_row,
                                          .item_clicked = explore_click_item,
-                                         .list_menu = explore_list_menu,
+                                         .list_menu = explore_list_menu_items,
                                          .open = open_built_in_experiment,
                                          .listener = &explore_listener,
                                          .lines = run_plain_experiment,
-                                         .describe = explore_describe};
+                                         .describe = explore_describe_screen};

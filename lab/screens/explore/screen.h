@@ -15,12 +15,12 @@ struct explore_request {
 extern const struct screen experiment_screen; /* Its `open` takes the index of a built-in one. */
 
 /* Opens the experiment and reads the position. Returns NULL with the reason in `why`. */
-struct experiment *explore_request_load(const struct explore_request *request,
-                                        const struct experiment_tour **tour,
-                                        struct explore_position *position, enum language language,
-                                        struct text *why);
+struct experiment *explore_load_experiment(const struct explore_request *request,
+                                           const struct experiment_tour **tour,
+                                           struct explore_position *position,
+                                           enum language language, struct text *why);
 /* These return false with the reason in the model's message. */
-bool explore_request_open(struct model *model, const struct explore_request *request);
-bool explore_address_open(struct model *model, const struct address *address);
+bool explore_open_from_request(struct model *model, const struct explore_request *request);
+bool explore_open_from_address(struct model *model, const struct address *address);
 
 #endif

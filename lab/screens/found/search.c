@@ -201,7 +201,7 @@ static void search_experiment(const struct query *query, const struct experiment
     unsigned score = text_score(query, names)    ? SCORE_LISTED - 1
                      : text_score(query, labels) ? SCORE_SUBJECT
                                                  : 0;
-    home_append_experiment_hook(&TEXT(hook), experiment, HOOK_COLUMNS, query->language);
+    home_append_experiment_teaser(&TEXT(hook), experiment, HOOK_COLUMNS, query->language);
     if (score)
         add_row(query->found,
                 (struct found_row){.kind = FOUND_EXPERIMENT,
@@ -309,8 +309,8 @@ bool search(struct model *model, const char *typed, struct found *found)
         if (lesson)
             search_lesson(&query, lesson, i);
     }
-    for (uint32_t i = 0; i < home_experiments_of(model)->searchable_count; i++)
-        search_experiment(&query, home_experiments_of(model)->items[i], i);
+    for (uint32_t i = 0; i < home_get_experiments(model)->searchable_count; i++)
+        search_experiment(&query, home_get_experiments(model)->items[i], i);
     search_systems(&query);
     search_reference(&query);
     if (!query.topic || !exact) {

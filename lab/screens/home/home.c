@@ -87,7 +87,7 @@ static void take_lesson_card(struct card *card, const struct model *model, uint3
     const struct home *home = home_of(model);
     const struct lesson *lesson = home->lessons[index];
     enum language language = model->language;
-    const struct experiment_stop *stop = home_get_opening_stop(model);
+    const struct experiment_stop *stop = home_get_first_tour_stop(model);
     const char *label = lesson_has_experiment(lesson)
                             ? tr(language, "Start the lesson", "강의 시작")
                             : tr(language, "Make your guess", "예측하기");

@@ -36,7 +36,7 @@ static void say_lessons(const struct home *home, enum language language)
 
 static void print_experiments(const struct model *model)
 {
-    const struct home_experiments *experiments = home_experiments_of(model);
+    const struct home_experiments *experiments = home_get_experiments(model);
     for (uint32_t i = 0; i < experiments->count; i++)
         printf(tr(model->language, "%s  Experiment: %s\n", "%s  실험: %s\n"),
                experiments->items[i]->name, experiments->items[i]->title.in[model->language]);
@@ -44,7 +44,7 @@ static void print_experiments(const struct model *model)
 
 static bool find_experiment(const struct model *model, const char *name, uint32_t *index)
 {
-    const struct home_experiments *experiments = home_experiments_of(model);
+    const struct home_experiments *experiments = home_get_experiments(model);
     for (*index = 0; *index < experiments->count; ++*index)
         if (strcmp(experiments->items[*index]->name, name) == 0)
             return true;
@@ -108,7 +108,7 @@ enum plain_way home_lines(struct model *model)
 {
     char line[LINE_BYTES];
     unsigned offers =
-        PLAIN_AT_HOME | (home_experiments_of(model)->count ? PLAIN_LISTS_EXPERIMENTS : 0);
+        PLAIN_AT_HOME | (home_get_experiments(model)->count ? PLAIN_LISTS_EXPERIMENTS : 0);
     say_home(model);
     while (model->screen == PLACE_HOME) {
         enum plain_way way = plain_read(model, line, sizeof line, offers);

@@ -76,11 +76,11 @@ static void open_selected(struct model *model)
     model_home(preview->model);
     if (home_get_selected_experiment(model))
         screen_enter(preview->model, "experiment",
-                     home_experiments_of(model)->built_in_indexes[cursor - HOME_FIRST_EXPERIMENT]);
+                     home_get_experiments(model)->built_in_indexes[cursor - HOME_FIRST_EXPERIMENT]);
     else
         open_lesson_in(preview->model, home_of(model)->lessons[cursor]);
     if (explore_is_shown(preview->model))
-        explore_become_preview(preview->model);
+        explore_enter_preview_mode(preview->model);
     else if (open_model(model))
         preview->model->guide->keep_moving(preview->model);
 }

@@ -41,7 +41,7 @@ static void press_file(struct model *model)
 static void select_step(struct model *model, int by)
 {
     struct home *home = home_of(model);
-    int first_lesson = home->half_done + (int)home_experiments_of(model)->count, row;
+    int first_lesson = home->half_done + (int)home_get_experiments(model)->count, row;
     if (!home->lesson_count)
         return;
     if (model->columns < CANVAS_PHONE_COLUMNS && (by == 10 || by == -10))
@@ -94,8 +94,8 @@ static void open_lesson(struct model *model)
 static void continue_opening_tour(struct model *model)
 {
     open_lesson(model);
-    if (explore_is_shown(model) && explore_is_touring(explore_of(model)))
-        explore_take_next_step(model);
+    if (explore_is_shown(model) && explore_is_touring(explore_get_state(model)))
+        explore_press_main_button(model);
 }
 
 static void open_selected(struct model *model)
@@ -104,7 +104,7 @@ static void open_selected(struct model *model)
         home_open_experiment(model, home_of(model)->cursor - HOME_FIRST_EXPERIMENT);
     else if (home_of(model)->cursor >= home_of(model)->lesson_count)
         screen_enter(model, "meeting", 0);
-    else if (home_get_opening_stop(model))
+    else if (home_get_first_tour_stop(model))
         continue_opening_tour(model);
     else if (is_review_due(model))
         screen_enter(model, "review", home_of(model)->cursor);

@@ -24,7 +24,7 @@ static uint64_t parse_connection_limit(const char *words)
     return value_parse(words, UNIT_COUNT, "unlimited=max", &count, &error) ? count : UINT64_MAX;
 }
 
-bool lift_connection_limits(struct limit_changes *changes)
+bool raise_connection_limits(struct limit_changes *changes)
 {
     bool lifted = false;
     for (uint32_t i = 0; i < changes->count; i++)

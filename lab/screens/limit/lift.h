@@ -8,6 +8,6 @@
 #include "lab/search/limit/step.h"
 
 /* Raises each connection limit among the changes to its ceiling.  Returns true if there was one. */
-bool lift_connection_limits(struct limit_changes *changes);
+bool raise_connection_limits(struct limit_changes *changes);
 
 #endif

@@ -360,7 +360,7 @@ static bool advance_search(struct walk *walk)
     limit_work(walk->search, TASK_EVENTS);
     if (stage <= LIMIT_NAMING && result->stage > LIMIT_NAMING) {
         walk->fix = result->walls[0].moved;
-        walk->fix_lifts = lift_connection_limits(&walk->fix);
+        walk->fix_lifts = raise_connection_limits(&walk->fix);
     }
     return result->stage != stage;
 }

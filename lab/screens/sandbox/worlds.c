@@ -35,7 +35,7 @@ void sandbox_read(struct sandbox *sandbox)
 void sandbox_shorten_list(struct model *model)
 {
     struct sandbox *sandbox = sandbox_of(model);
-    const struct home_experiments *experiments = home_experiments_of(model);
+    const struct home_experiments *experiments = home_get_experiments(model);
     uint32_t count = SANDBOX_FIRST_FILE, built_in_end = count;
     for (uint32_t i = SANDBOX_FIRST_FILE; i < sandbox->count; i++) {
         struct sandbox_world world = sandbox->worlds[i];
@@ -115,7 +115,7 @@ void sandbox_step(struct model *model, int by)
     const struct sandbox_world *world = &sandbox->worlds[sandbox->cursor];
     char *script = NULL;
     if (world->experiment) {
-        script = strdup(home_experiments_of(model)->items[world->experiment - 1]->world);
+        script = strdup(home_get_experiments(model)->items[world->experiment - 1]->world);
         bytes = script ? strlen(script) : 0;
     } else if (sandbox->cursor >= SANDBOX_FIRST_FILE) {
         script = text_file_read(world->path, &bytes, &error);

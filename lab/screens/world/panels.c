@@ -48,7 +48,7 @@ static int suggestions_draw(struct stage *stage, struct canvas *canvas, struct r
 const char *watched_name(struct stage *stage, const struct look *look, const struct chart *chart)
 {
     char label[LINE_BYTES];
-    if (metric_label_add(&TEXT(label), look, &chart->metric, stage->model->language))
+    if (append_metric_label(&TEXT(label), look, &chart->metric, stage->model->language))
         return stage_print(stage, "%s", label);
     /* A total must not be read as a rate or as the current value. */
     const struct metric *row = metric_name_row(look, &chart->metric);

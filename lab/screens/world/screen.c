@@ -141,6 +141,6 @@ const struct screen world_screen = {.name = "world",
                                     .keys = keys,
                                     .step = system_step,
                                     .listener = &building_listener,
-                                    .records = sandbox_get_records,
+                                    .records = sandbox_get_recording_flags,
                                     .compares = compares,
                                     .lines = plain_world};

@@ -46,7 +46,7 @@ static void caption_draw(struct stage *stage, struct canvas *canvas, struct rect
 {
     const struct model *model = stage->model;
     int columns = ui_min(body->columns, PAGE_TEXT_COLUMNS);
-    const struct fault_report report = fault_report_take(stage, columns);
+    const struct fault_report report = format_fault_report(stage, columns);
     struct system_caption caption = caption_of_system(stage, 0, columns, !report.covers_loss);
     if (model->look.now_ns == 0 && !drive_moving(&model->drive)) {
         caption.headline = model->look.title[0] ? model->look.title : caption.headline;
@@ -100,7 +100,7 @@ static int diagram_rows(struct stage *stage, const struct canvas *canvas, struct
                                    : panels_compact_rows(stage);
     /* A message takes its rows from the panels, so that the diagram stays where it is. */
     area.rows += canvas->large && !tall ? live_foot_rows(stage->model, canvas) : 0;
-    int rows = sandbox_measure_system(stage, area.columns, area.rows - reserved, options);
+    int rows = sandbox_measure_system_height(stage, area.columns, area.rows - reserved, options);
     return canvas->large && !tall ? ui_max(rows, area.rows - panels_full_rows(stage)) : rows;
 }
 

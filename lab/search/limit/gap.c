@@ -38,7 +38,7 @@ uint64_t gap_choose_load(const struct gap *gap, uint64_t start, uint64_t max)
     return high < gap->high ? high : low > gap->low ? low : 0;
 }
 
-void gap_record(struct gap *gap, uint64_t load, const struct limit_verdict *verdict)
+void gap_record_verdict(struct gap *gap, uint64_t load, const struct limit_verdict *verdict)
 {
     assert(load != 0); /* A bound of 0 means that it is not known yet. */
     bool held = !verdict || verdict->held;

@@ -19,7 +19,7 @@
 static void step_choose_length(const struct limit_bench *bench, struct gap gap,
                                struct limit_step *step)
 {
-    gap_record(&gap, step->load, NULL);
+    gap_record_verdict(&gap, step->load, NULL);
     bool is_last = gap_choose_load(&gap, 0, bench->setup.raised.most) == 0;
     step->short_ns = !limit_allows_short_run(bench, step->load)     ? 0
                      : is_last && step->purpose == LIMIT_FOR_SEARCH ? TIME_NEVER
@@ -31,13 +31,13 @@ static void step_choose_length(const struct limit_bench *bench, struct gap gap,
  */
 static void next_foresee(struct limit_bench *bench, struct gap gap, struct limit_step step)
 {
-    gap_record(&gap, step.load, NULL);
+    gap_record_verdict(&gap, step.load, NULL);
     for (unsigned unknown = 0; unknown < (gap.high ? AHEAD_MOST : 1);) {
         if (!(step.load = gap_choose_load(&gap, 0, bench->setup.raised.most)))
             return;
         step_choose_length(bench, gap, &step);
         const struct limit_verdict *verdict = limit_foresee(bench, &step);
-        gap_record(&gap, step.load, verdict);
+        gap_record_verdict(&gap, step.load, verdict);
         unknown += !verdict;
     }
 }
@@ -66,7 +66,7 @@ static bool gap_narrow(struct limit_search *search, uint64_t start, uint32_t mov
             next_foresee(&search->bench, *gap, step);
             return false;
         }
-        gap_record(gap, step.load, verdict);
+        gap_record_verdict(gap, step.load, verdict);
         /* Behind a wall the search begins at twice what held: that much may be refused. */
         bool too_bold = moved && moved != WITHOUT_CURES && step.load == start;
         if (verdict->refused ? !too_bold : gap->broke && gap->broke->refused)
@@ -216,7 +216,8 @@ static bool seed_try(struct limit_search *search, uint32_t seed, uint64_t *highe
                               .seed = seed,
                               .changes = &search->changes,
                               .purpose = LIMIT_FOR_SEED};
-    if (limit_allows_short_run(&search->bench, step.load) && limit_failed_from_load(&result->broke))
+    if (limit_allows_short_run(&search->bench, step.load) &&
+        limit_failure_is_overload(&result->broke))
         step.short_ns = result->raised.unit == LIMIT_PEOPLE ? LIMIT_SHORT_CROWD_NS : SHORT_SEED_NS;
     const struct limit_verdict *verdict = limit_ask(&search->bench, &step);
     step.short_ns = 0;

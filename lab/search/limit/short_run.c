@@ -22,13 +22,13 @@ bool limit_allows_short_run(const struct limit_bench *bench, uint64_t load)
     return load >= HIGH_LOAD && is_traffic && is_steady && !setup->goals.count;
 }
 
-bool limit_failed_from_load(const struct goals_judged *judged)
+bool limit_failure_is_overload(const struct goals_judged *judged)
 {
     enum goal_kind kind = judged->broken[0].kind;
     return judged->count && (kind == GOAL_PILES_UP || kind == GOAL_SLOW || kind == GOAL_LEFT_OUT);
 }
 
-uint64_t run_length_ns(int64_t requests, uint64_t counted_ns)
+uint64_t compute_run_length_ns(int64_t requests, uint64_t counted_ns)
 {
     uint64_t length_ns = COUNT_ANSWERS * counted_ns / (uint64_t)(requests > 0 ? requests : 1);
     length_ns = (length_ns + SECOND_NS / 2) / SECOND_NS * SECOND_NS;
@@ -37,7 +37,7 @@ uint64_t run_length_ns(int64_t requests, uint64_t counted_ns)
                                        : length_ns;
 }
 
-bool short_run_try_pass(struct limit_worker *worker)
+bool short_run_end_if_passing(struct limit_worker *worker)
 {
     struct limit_verdict *verdict = &worker->verdict;
     struct world *world = world_of(worker->session);
@@ -53,7 +53,7 @@ bool short_run_try_pass(struct limit_worker *worker)
     if (judged.p99_ns < 0 || !goals_hold_easily(&worker->count, world, &judged))
         return false;
     /* The goal must hold to the end even if all latency so far comes from a growing queue. */
-    if ((uint64_t)judged.p99_ns * (run_length_ns(requests, verdict->counted_ns) / TICK_NS) >
+    if ((uint64_t)judged.p99_ns * (compute_run_length_ns(requests, verdict->counted_ns) / TICK_NS) >
         GOALS_P99_NS * (verdict->counted_ns / TICK_NS))
         return false;
     verdict->judged = judged;
@@ -61,7 +61,7 @@ bool short_run_try_pass(struct limit_worker *worker)
     return true;
 }
 
-void short_run_check_crowd(struct limit_worker *worker)
+void short_run_end_if_connections_stall(struct limit_worker *worker)
 {
     struct limit_verdict *verdict = &worker->verdict;
     struct world *world = world_of(worker->session);
@@ -103,7 +103,7 @@ uint64_t short_run_estimate_limit(const struct limit_worker *worker)
     const struct limit_verdict *verdict = &worker->verdict;
     struct world *world = world_of(worker->session);
     int64_t served = verdict->judged.asked - verdict->judged.failed;
-    if (!limit_failed_from_load(&verdict->judged))
+    if (!limit_failure_is_overload(&verdict->judged))
         return 0;
     if (worker->setup->raised.unit == LIMIT_PEOPLE)
         return verdict->judged.broken[0].kind == GOAL_LEFT_OUT ? (uint64_t)worker->max_connected
@@ -114,5 +114,6 @@ uint64_t short_run_estimate_limit(const struct limit_worker *worker)
         return 0;
     uint64_t throughput = worker->step.load * (uint64_t)served / (uint64_t)verdict->judged.asked;
     /* A load just above the throughput passes, because its queue needs time to delay requests. */
-    return throughput + throughput * GOALS_P99_NS / run_length_ns(served, verdict->counted_ns);
+    return throughput +
+           throughput * GOALS_P99_NS / compute_run_length_ns(served, verdict->counted_ns);
 }

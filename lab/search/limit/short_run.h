@@ -9,14 +9,14 @@
 #include "lab/search/limit/worker.h"
 
 /* Returns the length of a run that has seen `requests` in `counted_ns`, in whole seconds. */
-uint64_t run_length_ns(int64_t requests, uint64_t counted_ns);
+uint64_t compute_run_length_ns(int64_t requests, uint64_t counted_ns);
 
 /* Ends the run as a pass, and returns true, if it is short and no goal is in danger. */
-bool short_run_try_pass(struct limit_worker *worker);
+bool short_run_end_if_passing(struct limit_worker *worker);
 
 /* Call this every second while the crowd of a short run connects.  Ends the run as a failure if the
  * system accepts no more users. */
-void short_run_check_crowd(struct limit_worker *worker);
+void short_run_end_if_connections_stall(struct limit_worker *worker);
 
 /* Returns the load at which this failed run suggests the limit is, or 0. */
 uint64_t short_run_estimate_limit(const struct limit_worker *worker);

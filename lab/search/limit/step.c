@@ -141,7 +141,7 @@ static bool is_decided(struct limit_worker *worker)
         /* The length is not planned yet, but a high load has already shown its rate. */
         if (!worker->step.short_ns || verdict->counted_ns < SECOND_NS)
             return false;
-        planned_ns = run_length_ns(count_requests(worker), verdict->counted_ns);
+        planned_ns = compute_run_length_ns(count_requests(worker), verdict->counted_ns);
     }
     bool lost = goals_are_lost(&worker->count, world, planned_ns);
     if (!lost && verdict->counted_ns != worker->step.enough_ns)
@@ -194,7 +194,7 @@ static void count_tick(struct limit_worker *worker)
     struct limit_verdict *verdict = &worker->verdict;
     /* Half of the shortest count tells how long the answers will take to come. */
     if (verdict->counted_ns == COUNT_LEAST_NS / 2 && worker->setup->later.count == 0)
-        worker->planned_ns = run_length_ns(count_requests(worker), verdict->counted_ns);
+        worker->planned_ns = compute_run_length_ns(count_requests(worker), verdict->counted_ns);
     backlogs_sample(&worker->backlogs, world_of(worker->session), verdict->counted_ns,
                     worker->planned_ns);
     if (verdict->counted_ns == worker->planned_ns / 2) {
@@ -206,7 +206,7 @@ static void count_tick(struct limit_worker *worker)
     bool over = ends_early(worker);
     if (!over && verdict->counted_ns >= worker->planned_ns)
         over = finish_or_extend(worker);
-    over = over || is_decided(worker) || short_run_try_pass(worker);
+    over = over || is_decided(worker) || short_run_end_if_passing(worker);
     if (worker->step.purpose == LIMIT_FOR_SEARCH) {
         /* The first second still reflects the previous load, and a growing queue has no mean. */
         if (verdict->counted_ns == SECOND_NS ||
@@ -384,7 +384,7 @@ static void time_is_up(struct limit_worker *worker)
             branch(worker);
     } else if (worker->check_ns < worker->until_ns) {
         worker->check_ns += SECOND_NS;
-        short_run_check_crowd(worker);
+        short_run_end_if_connections_stall(worker);
     } else if (worker->phase == PHASE_CONNECTS) {
         count_begin(worker);
     } else {

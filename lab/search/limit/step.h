@@ -136,7 +136,7 @@ const struct limit_verdict *limit_foresee(struct limit_bench *bench, const struc
 /* Whether the load is high enough, and the system steady enough, for a step to set `short_ns`. */
 bool limit_allows_short_run(const struct limit_bench *bench, uint64_t load);
 /* Whether requests queued or users could not connect, which even a short run shows. */
-bool limit_failed_from_load(const struct goals_judged *judged);
+bool limit_failure_is_overload(const struct goals_judged *judged);
 
 /* The world as it is built, with --set and --with, at 0 s: to read its parts and settings. */
 struct world *limit_bench_world(const struct limit_bench *bench);

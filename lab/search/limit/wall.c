@@ -179,7 +179,7 @@ static bool name_it(struct naming *naming, uint64_t breaks_at, struct limit_wall
     for (struct wall_group *group = groups->list; group < groups->list + groups->count; group++)
         group->hint = wall_signs_show(as_it_is, groups, group) ? group->row->hint : HINT_NONE;
     naming->enough_ns = queued_at_once(naming->last) ? ENOUGH_NS : 0;
-    if (naming->short_ns && naming->may_pass_short && limit_failed_from_load(missed) &&
+    if (naming->short_ns && naming->may_pass_short && limit_failure_is_overload(missed) &&
         naming->last->counted_ns <= ENOUGH_NS / 2)
         naming->short_ns = groups->raised->unit == LIMIT_PEOPLE ? LIMIT_SHORT_CROWD_NS : SECOND_NS;
     answer = raise_enough(naming);

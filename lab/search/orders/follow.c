@@ -85,12 +85,12 @@ static void attach_held_run_to_request(struct race_run *run, int index, struct h
     assert(!run->sides[index].run.origin.run);
     if (run->race->requests[index].is_retry && run->sides[0].run.origin.request) {
         held->origin.request = run->sides[0].run.origin.request;
-        hold_make_retry(world, held, held->origin.request);
+        hold_mark_run_as_retry(world, held, held->origin.request);
     }
     *(index ? &run->watch.b : &run->watch.a) = held->origin.request;
     if (run->sides[index].step < 0 || held->state != HOLD_READY)
         return;
-    hold_release(world, held);
+    hold_release_run(world, held);
     held->state = HOLD_BUSY;
 }
 
@@ -106,7 +106,7 @@ static enum side_state find_request_state(struct race_run *run, int index)
 {
     struct race_side *side = &run->sides[index];
     uint32_t client = run->race->requests[index].client;
-    for (struct held_run held = {0}; hold_next_run(race_get_world(run), &held);) {
+    for (struct held_run held = {0}; hold_find_next_run(race_get_world(run), &held);) {
         if (!is_held_run_of_request(run, index, &held))
             continue;
         if (!side->run.origin.run)
@@ -161,7 +161,7 @@ static uint64_t get_next_tick_ns(const struct race_run *run, uint64_t start_ns)
     return max_u64(2 * MS_NS, (session_now(run->session) - start_ns) / 8);
 }
 
-void race_pass_time(struct race_run *run, uint64_t time_ns)
+void race_advance_time(struct race_run *run, uint64_t time_ns)
 {
     advance_race_clock(run, time_ns);
 }
@@ -172,7 +172,7 @@ static bool is_any_request_busy(const struct race_run *run)
 }
 
 /* A reply from a distant server takes as long as the line did, so the quiet time includes that. */
-void race_wait_for_rest(struct race_run *run)
+void race_wait_until_idle(struct race_run *run)
 {
     const uint64_t start_ns = session_now(run->session);
     do {
@@ -184,14 +184,14 @@ void race_wait_for_rest(struct race_run *run)
              is_any_request_busy(run) && session_now(run->session) < start_ns + BUSY_MAX_NS);
 }
 
-bool race_wait_for_change(struct race_run *run, uint64_t max_ns)
+bool race_wait_for_state_change(struct race_run *run, uint64_t max_ns)
 {
     const uint64_t start_ns = session_now(run->session);
     const enum side_state a = run->sides[0].state, b = run->sides[1].state;
     while (session_now(run->session) < start_ns + max_ns &&
            advance_race_clock(run, get_next_tick_ns(run, start_ns)))
         if (run->sides[0].state != a || run->sides[1].state != b) {
-            race_wait_for_rest(run);
+            race_wait_until_idle(run);
             return true;
         }
     return false;

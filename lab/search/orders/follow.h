@@ -9,10 +9,10 @@ void race_record_event(void *user, const struct world *world, const struct reque
 void race_finish_step(struct race_run *run, int index);
 
 /* These stop early if the run fails. */
-void race_pass_time(struct race_run *run, uint64_t time_ns);
+void race_advance_time(struct race_run *run, uint64_t time_ns);
 /* Runs until no line is under way, and until the last line's effects have had time to arrive. */
-void race_wait_for_rest(struct race_run *run);
+void race_wait_until_idle(struct race_run *run);
 /* Runs until a request can go on or has ended. Returns false if that did not happen in time. */
-bool race_wait_for_change(struct race_run *run, uint64_t max_ns);
+bool race_wait_for_state_change(struct race_run *run, uint64_t max_ns);
 
 #endif

@@ -102,10 +102,10 @@ static void decide_order_outcome(struct race_run *run)
         is_fatal |= name_lookup(world, run->sides[i].outcome) == NAME_DEADLOCK;
     const struct race_side sides[RACE_SIDES] = {run->sides[0], run->sides[1]};
     for (int i = 0; i < RACE_SIDES; i++) {
-        hold_stop(world, run->race->requests[i].route);
+        hold_stop_step_mode(world, run->race->requests[i].route);
         run->sides[i].state = SIDE_ENDED;
     }
-    race_pass_time(run, run->race->settle_ns);
+    race_advance_time(run, run->race->settle_ns);
     memcpy(run->sides, sides, sizeof sides);
     if (run->outcome != ORDER_ERROR)
         check_invariants(run);
@@ -140,7 +140,7 @@ static void wait_until_move_possible(struct race_run *run)
         uint64_t max_ns = is_any_request_waiting(run) ? STUCK_NS
                           : is_expected               ? run->race->settle_ns
                                                       : 0;
-        if (!race_wait_for_change(run, max_ns))
+        if (!race_wait_for_state_change(run, max_ns))
             return;
     }
 }
@@ -159,8 +159,8 @@ static void finish_move(struct race_run *run, int mover, uint64_t wait_ns)
 {
     const int pending[RACE_SIDES] = {run->sides[0].step, run->sides[1].step};
     if (wait_ns)
-        race_pass_time(run, wait_ns);
-    race_wait_for_rest(run);
+        race_advance_time(run, wait_ns);
+    race_wait_until_idle(run);
     if (mover != RACE_NO_SIDE && run->sides[mover].step >= 0)
         run->steps[run->sides[mover].step].has_waited = true;
     wait_until_move_possible(run);
@@ -214,7 +214,7 @@ static void start_request_line(struct race_run *run, int index, struct order_ste
     side->step = run->move_count - 1;
     side->line_count++;
     if (side->state == SIDE_READY) {
-        hold_release(race_get_world(run), &side->run);
+        hold_release_run(race_get_world(run), &side->run);
     } else {
         side->sent_ns = session_now(run->session);
         text_printf(&TEXT(line), "rush %s 1 within 1us",
@@ -241,7 +241,7 @@ static void run_move_commands(struct race_run *run, const struct race_move *move
 void race_play_move(struct race_run *run, char letter)
 {
     const struct race_move *move = race_find_move(run->race, letter);
-    int side = race_get_side(letter);
+    int side = race_get_request_index(letter);
     assert(race_allows_move(run, letter));
     assert(run->move_count < ORDER_MAX_MOVES);
     struct order_step *step = &run->steps[run->move_count];

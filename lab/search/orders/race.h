@@ -132,7 +132,7 @@ static inline struct world *race_get_world(const struct race_run *run)
     return session_variant(run->session, 0)->world;
 }
 
-static inline int race_get_side(char letter)
+static inline int race_get_request_index(char letter)
 {
     return letter == 'a' || letter == 'b' ? letter - 'a' : RACE_NO_SIDE;
 }

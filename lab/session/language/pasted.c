@@ -87,8 +87,8 @@ static bool diagnose_pasted_line(struct error *error, const char *line, uint32_t
     return in_quotes.id != ERROR_NONE;
 }
 
-bool pasted_explain_line(struct error *error, const struct command *command, const char *source,
-                         enum pasted_syntax syntax)
+bool diagnose_paste_error_in_line(struct error *error, const struct command *command,
+                                  const char *source, enum pasted_syntax syntax)
 {
     uint32_t number = language_line(command, error);
     if (!error->id || error->id == ERROR_BAD_UTF8 || error->id == ERROR_ZERO_BYTE)
@@ -107,7 +107,7 @@ bool pasted_explain_line(struct error *error, const struct command *command, con
     return diagnose_pasted_line(error, source, language_column(command, error), syntax);
 }
 
-bool pasted_explain_arguments(struct error *error)
+bool diagnose_paste_error_in_arguments(struct error *error)
 {
     for (size_t i = 0; i < sizeof error->arguments / sizeof *error->arguments; i++) {
         struct error found = *error;

@@ -19,10 +19,10 @@ enum pasted_syntax {
 
 /* Examines the line of `source` that the error is about.  `command` is the one that failed, or NULL
  * if the error has its own line and column.  Returns whether it replaced the error. */
-bool pasted_explain_line(struct error *error, const struct command *command, const char *source,
-                         enum pasted_syntax syntax);
+bool diagnose_paste_error_in_line(struct error *error, const struct command *command,
+                                  const char *source, enum pasted_syntax syntax);
 
 /* Examines the words that the error quotes, for input that has no line. */
-bool pasted_explain_arguments(struct error *error);
+bool diagnose_paste_error_in_arguments(struct error *error);
 
 #endif

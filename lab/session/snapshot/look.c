@@ -188,7 +188,7 @@ void look_take(struct look *look, struct world *world, look_hidden *hidden, void
         part->id = id;
         part->machine = component->machine;
         part->kept = ledger_kept_by(world, id);
-        part->loss = ledger_loss_of_store(world, id);
+        part->loss = ledger_compute_store_loss(world, id);
         take_way(world, part);
         take_figures(look, world, part, hidden, user);
         mark_uncounted(look, part);
@@ -203,7 +203,7 @@ void look_take(struct look *look, struct world *world, look_hidden *hidden, void
     look_ids_take(&look->ids, world);
     look_waits_take(&look->waits, world, hidden, user);
     look_code_take(&look->code, world, hidden, user);
-    look_fan_out_take(&look->fan_out, world);
+    look_measure_fan_out(&look->fan_out, world);
     status_take_visiting(&look->status, world, &look->tracks.status,
                          &(struct status_visitor){take_resource, look});
     if (hidden)

@@ -21,7 +21,7 @@ static void take_lost(struct system_status *status, struct world *world)
         writes =
             writes || (kind->keeps && !kind->hands_out && ledger_kept_by(world, id).acked != 0);
     }
-    *lost = (int64_t)ledger_loss_of_all(world).lost;
+    *lost = (int64_t)ledger_compute_total_loss(world).lost;
     status->lost_unit = messages && !writes ? STATUS_MESSAGES : STATUS_WRITES;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;) {
         const struct client *client = client_of(world, id);

@@ -75,7 +75,7 @@ static uint32_t virtual_ip_find_new_holder(const struct world *world, uint32_t i
     return component_at(world, holder)->machine != end_machine(world, index, 1) ? holder : 0;
 }
 
-void virtual_ip_track(struct world *world, uint32_t index, uint32_t address)
+void virtual_ip_track_connection(struct world *world, uint32_t index, uint32_t address)
 {
     if (!vector_reach(&world->region, virtual_ip_get_rows(world), index,
                       sizeof(struct virtual_ip_row)))
@@ -89,7 +89,7 @@ void virtual_ip_track(struct world *world, uint32_t index, uint32_t address)
     end_set(client, END_FORGOTTEN);
 }
 
-void virtual_ip_mark_forgotten(const struct world *world, uint32_t index)
+void virtual_ip_mark_dropped_by_firewall(const struct world *world, uint32_t index)
 {
     struct virtual_ip_row *row = virtual_ip_find_row(world, index);
     if (row != NULL)
@@ -109,7 +109,7 @@ void tcp_address_take(struct world *world, uint32_t component, uint32_t holder)
             continue;
         const struct virtual_ip_row *row = virtual_ip_find_row(world, i);
         if (row == NULL && holder != 0 && server->component == component)
-            virtual_ip_track(world, i, component);
+            virtual_ip_track_connection(world, i, component);
         if (row == NULL || row->address != component || row->forgotten != 0 ||
             server->component == component)
             continue;

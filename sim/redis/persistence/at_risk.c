@@ -80,7 +80,8 @@ static uint64_t log_restores(const struct world *world, uint32_t id, bool power,
     return position;
 }
 
-uint64_t files_restore(const struct world *world, uint32_t id, bool power, struct pieces *pieces)
+uint64_t store_find_restorable_position(const struct world *world, uint32_t id, bool power,
+                                        struct pieces *pieces)
 {
     const uint64_t *file_values = arena_at(&world->region, component_at(world, id)->file);
     if (file_values[STORE_APPENDONLY] != 0)
@@ -91,7 +92,7 @@ uint64_t files_restore(const struct world *world, uint32_t id, bool power, struc
 
 uint64_t store_restores(const struct world *world, uint32_t id, bool power)
 {
-    return files_restore(world, id, power, NULL);
+    return store_find_restorable_position(world, id, power, NULL);
 }
 
 uint64_t store_logged(const struct world *world, uint32_t id, bool power)
@@ -125,7 +126,7 @@ static uint64_t keys_outside(const struct world *world, uint32_t id, bool power)
     const struct key_row *row;
     struct pieces pieces = {.count = 0};
     uint64_t sum = 0;
-    files_restore(world, id, power, &pieces);
+    store_find_restorable_position(world, id, power, &pieces);
     for (uint32_t key = UINT32_MAX; (row = key_next(world, keys, &key)) != NULL;)
         sum += journal_key_outside(world, id, pieces.rows, pieces.count, key_tip(world, id, key),
                                    row->counted);
@@ -157,7 +158,7 @@ static uint64_t behind(const struct world *world, uint32_t id, uint64_t position
 /* What its files would not bring back and no copy has, which hold the same up to `copies`. */
 static uint64_t fault_takes(const struct world *world, uint32_t id, bool power, uint64_t copies)
 {
-    uint64_t position = files_restore(world, id, power, NULL);
+    uint64_t position = store_find_restorable_position(world, id, power, NULL);
     if (position == 0 || journal_holds(world, id, position))
         return behind(world, id, position > copies ? position : copies);
     uint64_t outside = keys_outside(world, id, power), left = behind(world, id, copies);

@@ -15,12 +15,14 @@ struct pieces {
 
 /* Returns the last position that a start would load, and appends all of them to `pieces` unless it
  * is NULL.  With `power`, the page cache does not count. */
-uint64_t files_restore(const struct world *world, uint32_t id, bool power, struct pieces *pieces);
+uint64_t store_find_restorable_position(const struct world *world, uint32_t id, bool power,
+                                        struct pieces *pieces);
 
 /* Returns why the files of a store that is down lack a write that they held when it went down. */
-enum ledger_cause life_file_loss_cause(const struct world *world, uint32_t id);
+enum ledger_cause store_get_file_loss_cause(const struct world *world, uint32_t id);
 
 /* The `find_missing` of a store's struct ledger_keeper. */
-void store_find_missing(const struct world *world, uint32_t member, struct ledger_survey *survey);
+void store_find_missing_writes(const struct world *world, uint32_t member,
+                               struct ledger_survey *survey);
 
 #endif

@@ -41,7 +41,7 @@ static uint64_t find_restorable_intervals(const struct world *world, uint32_t id
     uint64_t last = 0;
     pieces->count = 0;
     if (!store_is_up(world, id) || store->down == 0 || store->load.refused != 0)
-        return files_restore(world, id, !has_power, pieces);
+        return store_find_restorable_position(world, id, !has_power, pieces);
     /* A start continues with the files that it opened, even if an orphaned child replaces them. */
     for (uint32_t i = 0; i < store->load.pieces.count; i++) {
         const struct journal_interval *row = vector_at(&world->region, &store->load.pieces, i);
@@ -160,8 +160,8 @@ static void count_write_if_missing(void *user, uint32_t write, uint32_t position
     uint32_t index = 0;
     while ((fault = get_recorded_fault(search, index)) != NULL && fault->from >= position)
         index++;
-    survey_add_count(search->survey, 1,
-                     fault != NULL ? (enum ledger_cause)fault->cause : search->file_cause);
+    survey_add_missing_count(search->survey, 1,
+                             fault != NULL ? (enum ledger_cause)fault->cause : search->file_cause);
 }
 
 /* The files hold another history than the process did, so each key decides about its writes. */
@@ -177,7 +177,8 @@ static void find_missing_writes_by_key(struct missing_search *search, const stru
                                   key_tip(world, search->id, key), row->counted, &visitor);
 }
 
-void store_find_missing(const struct world *world, uint32_t member, struct ledger_survey *survey)
+void store_find_missing_writes(const struct world *world, uint32_t member,
+                               struct ledger_survey *survey)
 {
     const uint32_t id = journal_store(world, member);
     struct missing_search search = {
@@ -187,7 +188,7 @@ void store_find_missing(const struct world *world, uint32_t member, struct ledge
     const uint64_t prefix = find_surviving_history_prefix(&search, own);
     if (id != 0) /* A store that is loading without having been down is in a full resync. */
         search.file_cause =
-            store_at(world, id)->down != 0 ? life_file_loss_cause(world, id) : LOST_RESYNC;
+            store_at(world, id)->down != 0 ? store_get_file_loss_cause(world, id) : LOST_RESYNC;
     if ((own != 0 && !journal_holds(world, id, own)) ||
         (prefix != 0 && journal_made_up(world, id, prefix))) {
         find_missing_writes_by_key(&search, &files);
@@ -197,8 +198,8 @@ void store_find_missing(const struct world *world, uint32_t member, struct ledge
     const uint64_t asked = survey_count_writes(survey);
     if (!search.others_hold_more && !survey_needs_causes(survey)) {
         if (prefix == 0 || asked == journal_above(world, id, 0)) {
-            survey_add_count(survey, prefix == 0 ? asked : journal_above(world, id, prefix),
-                             search.file_cause);
+            survey_add_missing_count(survey, prefix == 0 ? asked : journal_above(world, id, prefix),
+                                     search.file_cause);
             return;
         }
     }

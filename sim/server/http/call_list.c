@@ -368,7 +368,7 @@ void calls_read(struct world *world, uint32_t id)
     v->calls.http_connections_max = parameter_is_written(world, id, SERVER_CALLS_CONNECTIONS)
                                         ? shared->connections
                                         : UINT32_MAX;
-    call_idle_configure(world, id, SERVER_HTTP_POOL);
+    call_configure_idle_eviction(world, id, SERVER_HTTP_POOL);
     v->runs.timeout_ns =
         value_for(world, id, SERVER_CALLS_TIMEOUT, &list, CALLS_MOST, TIMEOUT_USUAL_NS);
     v->runs.sql_timeout_ns =

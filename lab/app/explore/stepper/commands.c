@@ -17,13 +17,13 @@ struct command_printer {
     const char *column; /* Of the step's table. It is NULL outside SQL. */
 };
 
-const struct route_definition *listing_get_code(const struct race_run *run, int side)
+const struct route_definition *listing_get_route_definition(const struct race_run *run, int side)
 {
     const struct world *world = race_get_world(run);
     return route_definition_at(world, route_of(world, run->race->requests[side].route)->definition);
 }
 
-const char *listing_get_column(const struct experiment *experiment, const char *table)
+const char *listing_get_column_name(const struct experiment *experiment, const char *table)
 {
     for (int i = 0; i < experiment->column_count; i++)
         if (strcmp(experiment->columns[i].table, table) == 0)
@@ -31,7 +31,7 @@ const char *listing_get_column(const struct experiment *experiment, const char *
     return "value";
 }
 
-bool listing_has_one_row(const struct world *world, uint32_t table)
+bool listing_table_has_one_row(const struct world *world, uint32_t table)
 {
     return parameter_by_name(world, table, "rows") == 1;
 }
@@ -71,7 +71,7 @@ static void append_where_clause(const struct command_printer *printer,
                                 const struct route_step *step)
 {
     bool is_only_row = step->key.type == TERM_NUMBER && step->key.number == 1 &&
-                       listing_has_one_row(printer->world, step->target);
+                       listing_table_has_one_row(printer->world, step->target);
     bool has_key = step->key.type != TERM_ABSENT && !is_only_row;
     if (has_key) {
         text_add(printer->to, step->key.is_list ? " WHERE id IN (" : " WHERE id = ");
@@ -110,7 +110,7 @@ static void append_select_statement(const struct command_printer *printer,
 static void append_sql_statement(struct command_printer printer, const struct route_step *step)
 {
     const char *table = name_text(printer.world, step->name);
-    printer.column = listing_get_column(printer.experiment, table);
+    printer.column = listing_get_column_name(printer.experiment, table);
     if (step->type == STEP_SELECT) {
         append_select_statement(&printer, step, table);
     } else if (step->type == STEP_INSERT) {
@@ -243,7 +243,7 @@ void listing_append_command(struct text *to, const struct experiment *experiment
                             const struct race_run *run, const struct order_step *step)
 {
     const struct command_printer printer = {to, experiment, race_get_world(run),
-                                            listing_get_code(run, step->side), NULL};
+                                            listing_get_route_definition(run, step->side), NULL};
     const struct route_line *line = &printer.code->lines[step->line];
     append_step_command(&printer, step->in_handler ? &line->handler : &line->step,
                         step->is_rollback);
@@ -253,7 +253,7 @@ void listing_append_line(struct text *to, const struct experiment *experiment,
                          const struct race_run *run, int side, unsigned index, bool is_rollback)
 {
     const struct command_printer printer = {to, experiment, race_get_world(run),
-                                            listing_get_code(run, side), NULL};
+                                            listing_get_route_definition(run, side), NULL};
     const struct route_line *line = &printer.code->lines[index];
     if (line->condition.left.type != TERM_ABSENT) {
         text_add(to, "if (");

@@ -26,7 +26,7 @@ static void set_preferred_stepper_heights(int rows[STEPPER_PARTS], const struct 
                                           const struct canvas *canvas, int columns,
                                           int caption_rows)
 {
-    const struct explore *explore = explore_of(model);
+    const struct explore *explore = explore_get_state(model);
     const struct stepper *stepper = explore->stepper;
     bool has_table = stepper_shows_table(explore) &&
                      (!canvas->phone || stepper->shows_orders || stepper->error.id);
@@ -36,7 +36,8 @@ static void set_preferred_stepper_heights(int rows[STEPPER_PARTS], const struct 
     int pitch = canvas->phone ? TAP_ROWS : 1 + canvas->large;
     rows[STEPPER_CAPTION] = ui_max(usual_caption, caption_rows);
     rows[STEPPER_CAPTION_GAP] = caption_rows <= usual_caption;
-    rows[STEPPER_REQUESTS] = has_requests ? stepper_measure_requests(model, canvas, columns) : 0;
+    rows[STEPPER_REQUESTS] =
+        has_requests ? stepper_measure_requests_height(model, canvas, columns) : 0;
     rows[STEPPER_SIDE_BUTTONS] = has_requests ? button : 0;
     rows[STEPPER_SIDE_GAP] = has_table;
     rows[STEPPER_TABS] = has_table && explore->position.tab != EXPERIMENT_NONE ? 2 : 0;
@@ -82,7 +83,7 @@ static void fit_stepper_heights(int rows[STEPPER_PARTS], const struct explore *e
 static void draw_request_buttons(const struct model *model, struct canvas *canvas, struct rect area,
                                  const struct rect sides[RACE_SIDES])
 {
-    const struct explore *explore = explore_of(model);
+    const struct explore *explore = explore_get_state(model);
     bool padded = area.rows == TAP_ROWS, is_stacked = sides[0].column == sides[1].column;
     for (int side = 0; side < RACE_SIDES && explore->stepper->run.outcome == ORDER_UNFINISHED;
          side++) {
@@ -124,10 +125,10 @@ static void draw_bottom_buttons(const struct model *model, struct canvas *canvas
     bool padded = area.rows == TAP_ROWS;
     int row = area.row + padded, column = area.column, gap = canvas->phone ? 1 : 2;
     int end = area.column + area.columns - (canvas->phone ? TAP_COLUMNS + gap : 0);
-    stepper_append_step_label(&TEXT(label), explore_of(model), model->language);
+    stepper_append_step_label(&TEXT(label), explore_get_state(model), model->language);
     struct ui_button main = {"Enter", label, .primary = true, .padded = padded};
     main.columns = ui_min(ui_button_width(canvas, &main), end - column);
-    if (label[0] && !should_hide_main_button(explore_of(model), canvas))
+    if (label[0] && !should_hide_main_button(explore_get_state(model), canvas))
         column = ui_button(canvas, row, column, &main) + gap;
     for (int i = 0, count = stepper_list_buttons(model, buttons); i < count; i++) {
         buttons[i].padded = padded;
@@ -143,7 +144,7 @@ static void draw_bottom_buttons(const struct model *model, struct canvas *canvas
 static void draw_editor(const struct model *model, struct canvas *canvas, struct rect body)
 {
     static struct stage stage; /* It is too large for the stack. */
-    int values = stepper_list_rows(explore_of(model), (int[STEPPER_ROWS]){0});
+    int values = stepper_list_rows(explore_get_state(model), (int[STEPPER_ROWS]){0});
     int table_rows = canvas->large   ? body.rows - EDITOR_ROWS - 1
                      : canvas->phone ? 2
                                      : ui_min(1 + values, 3);
@@ -162,14 +163,14 @@ void stepper_draw(const struct model *model, struct canvas *canvas, struct rect 
     char caption[2 * EXPLORE_TEXT_BYTES + 8] = "";
     struct rect areas[STEPPER_PARTS], sides[RACE_SIDES];
     int rows[STEPPER_PARTS];
-    if (explore_of(model)->stepper->is_editing) {
+    if (explore_get_state(model)->stepper->is_editing) {
         draw_editor(model, canvas, body);
         return;
     }
     explore_format_caption(&TEXT(caption), model, canvas, body.columns);
     set_preferred_stepper_heights(rows, model, canvas, body.columns,
                                   ui_paragraph_rows(body.columns, caption));
-    fit_stepper_heights(rows, explore_of(model), canvas, body.rows);
+    fit_stepper_heights(rows, explore_get_state(model), canvas, body.rows);
     for (int i = 0, row = body.row; i < STEPPER_PARTS; row += rows[i++])
         areas[i] = (struct rect){row, body.column, rows[i], body.columns};
     ui_paragraph(canvas, areas[STEPPER_CAPTION], 0, STYLE_TEXT, caption);

@@ -24,7 +24,7 @@ static const char *get_deadlock_heading(enum language language)
 static void build_orders_table(struct orders_table *table, const struct model *model,
                                const struct canvas *canvas, struct rect area)
 {
-    const struct explore *explore = explore_of(model);
+    const struct explore *explore = explore_get_state(model);
     int label_columns = 0, share_columns = SHARE_COLUMNS, end = area.column + area.columns - 1;
     bool has_deadlocks = false;
     *table = (struct orders_table){0};
@@ -37,7 +37,7 @@ static void build_orders_table(struct orders_table *table, const struct model *m
         table->selected = table->rows[i] == stepper_get_selected_row(explore) ? i : table->selected;
         if (!row)
             continue;
-        stepper_append_share(&TEXT(share), row, model->language);
+        stepper_append_violation_count(&TEXT(share), row, model->language);
         share_columns = ui_max(share_columns, ui_width(share));
         table->max_orders =
             row->counts.orders > table->max_orders ? row->counts.orders : table->max_orders;
@@ -89,7 +89,7 @@ static void draw_orders_row(const struct orders_table *table, struct canvas *can
     else if (row && row->counts.deadlocks && !row->counts.broken && !table->deadlock_end)
         text_printf(&TEXT(share), UI_WARN_BOLD("%s"), get_deadlock_heading(language));
     else if (row && row->counts.orders)
-        stepper_append_share(&TEXT(share), row, language);
+        stepper_append_violation_count(&TEXT(share), row, language);
     else
         text_add(&TEXT(share), row ? "..." : UI_HIDDEN);
     int start =
@@ -117,7 +117,7 @@ static void draw_orders_headings(const struct orders_table *table, const struct 
 {
     const enum language language = model->language;
     int start = ui_right(canvas, area.row, table->share_end, STYLE_MUTED,
-                         stepper_get_broken_heading(explore_of(model), language));
+                         stepper_get_violation_heading(explore_get_state(model), language));
     int column = area.column + 1;
     if (table->deadlock_end)
         ui_right(canvas, area.row, table->deadlock_end, STYLE_MUTED,

@@ -108,13 +108,13 @@ static int draw_code_line(struct canvas *canvas, struct rect area, int row,
 static void draw_request_box(const struct model *model, struct canvas *canvas, struct rect area,
                              const struct request_layout *layout, int side)
 {
-    const struct explore *explore = explore_of(model);
+    const struct explore *explore = explore_get_state(model);
     const struct request_listing *listing = &layout->listings[side];
     char title[EXPLORE_LABEL_BYTES] = "", state[EXPLORE_LABEL_BYTES] = "",
          legend[EXPLORE_LABEL_BYTES] = "";
-    stepper_append_side_title(&TEXT(title), explore, side, model->language);
+    stepper_append_request_title(&TEXT(title), explore, side, model->language);
     enum style style =
-        stepper_append_side_state(&TEXT(state), &explore->stepper->run, side, model->language);
+        stepper_append_request_state(&TEXT(state), &explore->stepper->run, side, model->language);
     text_printf(&TEXT(legend), UI_STYLED("%s"), UI_LETTER(style), state);
     struct rect inside =
         ui_frame(canvas, area, layout->padding,
@@ -159,11 +159,11 @@ static void draw_shared_items_box(struct canvas *canvas, struct rect area,
 static void build_request_layout(struct request_layout *layout, const struct model *model,
                                  const struct canvas *canvas, int columns)
 {
-    const struct explore *explore = explore_of(model);
+    const struct explore *explore = explore_get_state(model);
     const struct race_run *run = &explore->stepper->run;
     struct text line = TEXT_CLEARED(layout->item_line);
-    layout->item_count = listing_take_shared_items(layout->items, explore->experiment,
-                                                   &explore->position.plan, run, model->language);
+    layout->item_count = listing_collect_shared_items(
+        layout->items, explore->experiment, &explore->position.plan, run, model->language);
     layout->has_middle = canvas->large && columns >= 2 * MIN_BOX_COLUMNS + 2 * MIDDLE_COLUMNS &&
                          layout->item_count > 0;
     for (int i = 0; i < layout->item_count; i++) {
@@ -189,7 +189,8 @@ static void build_request_layout(struct request_layout *layout, const struct mod
     }
 }
 
-int stepper_measure_requests(const struct model *model, const struct canvas *canvas, int columns)
+int stepper_measure_requests_height(const struct model *model, const struct canvas *canvas,
+                                    int columns)
 {
     static struct request_layout layout; /* It is too large for the stack. */
     build_request_layout(&layout, model, canvas, columns);
@@ -224,7 +225,7 @@ void stepper_draw_requests(const struct model *model, struct canvas *canvas, str
         draw_shared_items_box(canvas,
                               (struct rect){area.row, a.column + a.columns + 1, area.rows,
                                             b.column - a.column - a.columns - 2},
-                              &layout, get_value_style(&explore_of(model)->stepper->run));
+                              &layout, get_value_style(&explore_get_state(model)->stepper->run));
     if (area.rows < min_rows) { /* Only a preview is so small, and it shows request A. */
         a.rows = area.rows;
         b.rows = 0;

@@ -7,13 +7,13 @@
 
 static const struct world *get_edited_world(const struct model *model)
 {
-    return session_variant(explore_of(model)->stepper->race.start, 0)->world;
+    return session_variant(explore_get_state(model)->stepper->race.start, 0)->world;
 }
 
 static bool can_build_edited_race(struct model *model, const struct explore_position *position)
 {
-    const struct explore *explore = explore_of(model);
-    const struct race_version version = stepper_get_version(explore, position);
+    const struct explore *explore = explore_get_state(model);
+    const struct race_version version = stepper_get_race_version(explore, position);
     struct race race;
     struct error error;
     bool is_built = experiment_build_race(&race, explore->experiment, &version, &error);
@@ -25,7 +25,7 @@ static bool can_build_edited_race(struct model *model, const struct explore_posi
 
 static bool apply_edit(struct model *model, const struct plan *plan)
 {
-    struct explore_position next = explore_of(model)->position;
+    struct explore_position next = explore_get_state(model)->position;
     char line[COMMAND_BYTES];
     struct text edits = {next.edits, sizeof next.edits, next.uses_edits ? strlen(next.edits) : 0,
                          false};
@@ -43,26 +43,26 @@ static bool apply_edit(struct model *model, const struct plan *plan)
     next.order[0] = 0;
     if (!can_build_edited_race(model, &next))
         return false;
-    explore_move(model, &next);
+    explore_move_to_position(model, &next);
     return true;
 }
 
 /* An earlier position may be one whose code cannot be built, and the editor then has no world. */
 static void undo_edit(struct model *model)
 {
-    if (explore_of(model)->position.uses_edits)
+    if (explore_get_state(model)->position.uses_edits)
         explore_undo(model);
     else
         model_tell(model, "%s",
                    tr(model->language, "There is nothing to undo.", "되돌릴 작업이 없습니다."));
-    explore_of(model)->stepper->is_editing = !explore_of(model)->stepper->error.id;
+    explore_get_state(model)->stepper->is_editing = !explore_get_state(model)->stepper->error.id;
 }
 
 void stepper_open_editor(struct model *model)
 {
     static const struct code_host host = {get_edited_world, apply_edit, undo_edit, .reruns = true,
                                           .has_no_faults = true};
-    struct stepper *stepper = explore_of(model)->stepper;
+    struct stepper *stepper = explore_get_state(model)->stepper;
     struct code_editor *editor = code_editor_of(model);
     *editor = (struct code_editor){.host = &host};
     /* The world may have other routes, so the editor starts with that of request A. */

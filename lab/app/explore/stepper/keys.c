@@ -7,7 +7,7 @@
 
 static struct stepper *get_stepper(const struct model *model)
 {
-    return explore_of(model)->stepper;
+    return explore_get_state(model)->stepper;
 }
 
 /* --- Moves ------------------------------------------------------------------------------------ */
@@ -26,7 +26,7 @@ static void run_next_request_line(struct model *model, int side)
         return;
     }
     if (!stepper->error.id)
-        stepper_append_side_state(&TEXT(state), &stepper->run, side, model->language);
+        stepper_append_request_state(&TEXT(state), &stepper->run, side, model->language);
     model_tell(model, "%c: %s", 'A' + side,
                state[0] ? state : tr(model->language, "not started yet", "아직 시작 전"));
 }
@@ -39,7 +39,7 @@ static bool play_move_for_key(struct model *model, const struct key *key)
 
 static bool has_made_move(const struct model *model)
 {
-    return explore_of(model)->position.order[0] != 0;
+    return explore_get_state(model)->position.order[0] != 0;
 }
 
 static void clear_order(struct model *model)
@@ -50,22 +50,24 @@ static void clear_order(struct model *model)
 
 static bool can_play_unsafe_order(const struct model *model)
 {
-    return stepper_shows_table(explore_of(model)) && stepper_get_unsafe_order(explore_of(model));
+    return stepper_shows_table(explore_get_state(model)) &&
+           stepper_get_unsafe_order(explore_get_state(model));
 }
 
 static void play_unsafe_order(struct model *model)
 {
-    stepper_play_order(model, stepper_get_unsafe_order(explore_of(model)));
+    stepper_play_order(model, stepper_get_unsafe_order(explore_get_state(model)));
 }
 
 static bool can_show_hint(const struct model *model)
 {
-    return stepper_has_challenge(explore_of(model));
+    return stepper_has_challenge(explore_get_state(model));
 }
 
 static bool has_unseen_hint(const struct model *model)
 {
-    return !get_stepper(model)->shows_hint && explore_get_stop(explore_of(model))->hint.in[0];
+    return !get_stepper(model)->shows_hint &&
+           explore_get_tour_stop(explore_get_state(model))->hint.in[0];
 }
 
 /* The solution comes only after the hint, so that a stray key never reveals it. */
@@ -77,10 +79,10 @@ void stepper_show_hint(struct model *model)
             clear_order(model);
         return;
     }
-    while (!stepper_get_unsafe_order(explore_of(model)) &&
-           order_rows_work(&get_stepper(model)->rows))
+    while (!stepper_get_unsafe_order(explore_get_state(model)) &&
+           order_rows_search_slice(&get_stepper(model)->rows))
         continue;
-    if (stepper_get_unsafe_order(explore_of(model)))
+    if (stepper_get_unsafe_order(explore_get_state(model)))
         play_unsafe_order(model);
 }
 
@@ -90,9 +92,9 @@ static const char *get_hint_label(const struct model *model)
                                   : tr(model->language, "Show me", "정답 보기");
 }
 
-void stepper_take_next_step(struct model *model)
+void stepper_press_main_button(struct model *model)
 {
-    struct explore *explore = explore_of(model);
+    struct explore *explore = explore_get_state(model);
     const struct stepper_step step = stepper_get_next_step(explore);
     switch (step.kind) {
     case STEPPER_NO_STEP:
@@ -102,7 +104,7 @@ void stepper_take_next_step(struct model *model)
         break;
     case STEPPER_NEXT_STOP:
     case STEPPER_BACK_TO_TOUR:
-        explore_go_to_stop(model, explore->position.stop + (step.kind == STEPPER_NEXT_STOP));
+        explore_go_to_tour_stop(model, explore->position.stop + (step.kind == STEPPER_NEXT_STOP));
         break;
     case STEPPER_START_OVER:
         clear_order(model);
@@ -126,14 +128,14 @@ void stepper_take_next_step(struct model *model)
 
 static bool has_other_rows(const struct model *model)
 {
-    return stepper_shows_table(explore_of(model)) &&
-           stepper_list_rows(explore_of(model), (int[STEPPER_ROWS]){0}) > 1;
+    return stepper_shows_table(explore_get_state(model)) &&
+           stepper_list_rows(explore_get_state(model), (int[STEPPER_ROWS]){0}) > 1;
 }
 
-void stepper_step_row(struct model *model, int by)
+void stepper_select_adjacent_row(struct model *model, int by)
 {
-    int rows[STEPPER_ROWS], count = stepper_list_rows(explore_of(model), rows), index = 0;
-    while (index + 1 < count && rows[index] != stepper_get_selected_row(explore_of(model)))
+    int rows[STEPPER_ROWS], count = stepper_list_rows(explore_get_state(model), rows), index = 0;
+    while (index + 1 < count && rows[index] != stepper_get_selected_row(explore_get_state(model)))
         index++;
     if (get_stepper(model)->is_editing)
         code_editor_step(model, by);
@@ -144,9 +146,9 @@ void stepper_step_row(struct model *model, int by)
 /* A click can arrive after a key has changed the screen, so its target is checked again. */
 void stepper_click_item(struct model *model, int32_t item)
 {
-    int tabs[EXPERIMENT_CONTROLS], tab_count = explore_list_tabs(explore_of(model), tabs);
-    int rows[STEPPER_ROWS], row_count = stepper_list_rows(explore_of(model), rows);
-    if (!stepper_shows_table(explore_of(model)) || get_stepper(model)->is_editing)
+    int tabs[EXPERIMENT_CONTROLS], tab_count = explore_list_tabs(explore_get_state(model), tabs);
+    int rows[STEPPER_ROWS], row_count = stepper_list_rows(explore_get_state(model), rows);
+    if (!stepper_shows_table(explore_get_state(model)) || get_stepper(model)->is_editing)
         return;
     for (int i = 0; i < tab_count; i++)
         if (item == EXPLORE_FIRST_TAB + tabs[i])
@@ -158,13 +160,13 @@ void stepper_click_item(struct model *model, int32_t item)
 
 static bool has_other_settings(const struct model *model)
 {
-    return stepper_shows_table(explore_of(model)) &&
-           explore_list_tabs(explore_of(model), (int[EXPERIMENT_CONTROLS]){0}) > 1;
+    return stepper_shows_table(explore_get_state(model)) &&
+           explore_list_tabs(explore_get_state(model), (int[EXPERIMENT_CONTROLS]){0}) > 1;
 }
 
 static bool can_switch_to_table(const struct model *model)
 {
-    return explore_is_phone_sized(model) && stepper_shows_table(explore_of(model));
+    return explore_is_phone_sized(model) && stepper_shows_table(explore_get_state(model));
 }
 
 static void toggle_orders_table(struct model *model)
@@ -174,7 +176,7 @@ static void toggle_orders_table(struct model *model)
 
 static bool can_open_editor(const struct model *model)
 {
-    const struct explore *explore = explore_of(model);
+    const struct explore *explore = explore_get_state(model);
     return !explore->stepper->error.id && !explore_is_touring(explore) &&
            stepper_shows_table(explore);
 }
@@ -198,7 +200,7 @@ static void close_editor(struct model *model)
 
 int stepper_list_buttons(const struct model *model, struct ui_button buttons[STEPPER_BUTTONS])
 {
-    const struct explore *explore = explore_of(model);
+    const struct explore *explore = explore_get_state(model);
     const enum language language = model->language;
     int count = 0;
     for (int i = 0; i < explore->experiment->action_count; i++) {
@@ -217,8 +219,8 @@ int stepper_list_buttons(const struct model *model, struct ui_button buttons[STE
         buttons[count++] = (struct ui_button){.key = "h", .label = get_hint_label(model)};
     if (can_play_unsafe_order(model) && !explore_is_touring(explore) &&
         stepper_get_next_step(explore).kind != STEPPER_PLAY_UNSAFE)
-        buttons[count++] =
-            (struct ui_button){.key = "p", .label = stepper_get_unsafe_label(explore, language)};
+        buttons[count++] = (struct ui_button){
+            .key = "p", .label = stepper_get_unsafe_order_label(explore, language)};
     if (can_open_editor(model))
         buttons[count++] =
             (struct ui_button){.key = "e", .label = tr(language, "Edit the code", "코드 수정")};
@@ -228,7 +230,7 @@ int stepper_list_buttons(const struct model *model, struct ui_button buttons[STE
     return count;
 }
 
-unsigned stepper_list_menu(const struct model *model, struct action rows[MENU_ROWS_MAX])
+unsigned stepper_list_menu_items(const struct model *model, struct action rows[MENU_ROWS_MAX])
 {
     const unsigned fixed_rows = 4;
     struct ui_button buttons[STEPPER_BUTTONS];
@@ -253,7 +255,7 @@ unsigned stepper_list_menu(const struct model *model, struct action rows[MENU_RO
 static const struct action *list_move_keys(const struct model *model)
 {
     static const struct state_type type = {(EXPERIMENT_ACTIONS + 1) * sizeof(struct action)};
-    const struct experiment *experiment = explore_of(model)->experiment;
+    const struct experiment *experiment = explore_get_state(model)->experiment;
     struct action *rows = model_state(model, &type), *row = rows;
     for (int i = 0; i < experiment->action_count; i++) {
         const struct experiment_action *action = &experiment->actions[i];
@@ -270,13 +272,17 @@ static const struct action *list_move_keys(const struct model *model)
 
 static enum listing get_stepper_skip_key_listing(const struct model *model)
 {
-    return stepper_get_next_step(explore_of(model)).kind == STEPPER_LEAVE ? IN_HELP : ON_LINE;
+    return stepper_get_next_step(explore_get_state(model)).kind == STEPPER_LEAVE ? IN_HELP
+                                                                                 : ON_LINE;
 }
 
 static const struct action no_move_keys[] = {{0}};
 
 static const struct action order_keys[] = {
-    {"Enter", IN_HELP, {"press the main button", "다음 단계 실행"}, .call = stepper_take_next_step},
+    {"Enter",
+     IN_HELP,
+     {"press the main button", "다음 단계 실행"},
+     .call = stepper_press_main_button},
     {"<-",
      IN_HELP,
      {"run A's next line", "A의 다음 줄 실행"},
@@ -302,10 +308,10 @@ static const struct action order_keys[] = {
     {"Tab",
      ON_LINE,
      {"other settings", "다른 설정"},
-     .step = explore_step_tab,
+     .step = explore_cycle_tab,
      .by = 1,
      .here = has_other_settings},
-    {"Shift Tab", UNLISTED, .step = explore_step_tab, .by = -1, .here = has_other_settings},
+    {"Shift Tab", UNLISTED, .step = explore_cycle_tab, .by = -1, .here = has_other_settings},
     {"]",
      ON_LINE,
      {"skip to the question", "질문으로 건너뛰기"},

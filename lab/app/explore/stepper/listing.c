@@ -10,7 +10,7 @@ static void append_step_return_value(struct text *to, const struct race_run *run
                                      const struct order_step *step, bool is_short,
                                      enum language language)
 {
-    const struct route_definition *code = listing_get_code(run, step->side);
+    const struct route_definition *code = listing_get_route_definition(run, step->side);
     const struct route_line *line = &code->lines[step->line];
     const struct route_step *source = step->in_handler ? &line->handler : &line->step;
     bool writes_operand = source->type == STEP_UPDATE || source->type == STEP_SET;
@@ -57,7 +57,7 @@ void listing_append_result(struct text *to, const struct race_run *run,
     else if (step->status == ORDER_STEP_UNDER_WAY)
         text_add(to, tr(language, "waits", "대기"));
     else if (step->status == ORDER_STEP_SKIPPED &&
-             !listing_get_code(run, step->side)->lines[step->line].iterator)
+             !listing_get_route_definition(run, step->side)->lines[step->line].iterator)
         text_add(to, "false");
 }
 
@@ -76,7 +76,7 @@ static enum line_mark get_step_mark(const struct order_step *step)
 static void find_latest_steps(const struct order_step *latest[ROUTE_LINES_MAX],
                               const struct race_run *run, int side)
 {
-    const struct route_definition *code = listing_get_code(run, side);
+    const struct route_definition *code = listing_get_route_definition(run, side);
     for (int i = 0; i < run->move_count; i++) {
         const struct order_step *step = &run->steps[i];
         if (step->side != side)
@@ -91,7 +91,7 @@ static void find_latest_steps(const struct order_step *latest[ROUTE_LINES_MAX],
 void listing_build_for_request(struct request_listing *listing, const struct experiment *experiment,
                                const struct race_run *run, int side, enum language language)
 {
-    const struct route_definition *code = listing_get_code(run, side);
+    const struct route_definition *code = listing_get_route_definition(run, side);
     const struct race_side *state = &run->sides[side];
     const struct order_step *latest[ROUTE_LINES_MAX] = {0};
     bool has_next = race_allows_move(run, (char)('a' + side));

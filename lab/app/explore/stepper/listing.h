@@ -9,7 +9,7 @@
 #define LISTING_RESULT_BYTES 64
 #define SHARED_ITEMS_MAX     6
 
-const struct route_definition *listing_get_code(const struct race_run *run, int side);
+const struct route_definition *listing_get_route_definition(const struct race_run *run, int side);
 
 /* --- Commands (commands.c) -------------------------------------------------------------------- */
 
@@ -19,8 +19,8 @@ void listing_append_line(struct text *to, const struct experiment *experiment,
 void listing_append_command(struct text *to, const struct experiment *experiment,
                             const struct race_run *run, const struct order_step *step);
 /* Returns the name of the table's value, which is "value" unless the file gives another. */
-const char *listing_get_column(const struct experiment *experiment, const char *table);
-bool listing_has_one_row(const struct world *world, uint32_t table);
+const char *listing_get_column_name(const struct experiment *experiment, const char *table);
+bool listing_table_has_one_row(const struct world *world, uint32_t table);
 
 /* --- Results (listing.c) ---------------------------------------------------------------------- */
 
@@ -53,9 +53,9 @@ struct shared_item {
 };
 
 /* Returns the number of items. */
-int listing_take_shared_items(struct shared_item items[SHARED_ITEMS_MAX],
-                              const struct experiment *experiment,
-                              const struct experiment_plan *plan, const struct race_run *run,
-                              enum language language);
+int listing_collect_shared_items(struct shared_item items[SHARED_ITEMS_MAX],
+                                 const struct experiment *experiment,
+                                 const struct experiment_plan *plan, const struct race_run *run,
+                                 enum language language);
 
 #endif

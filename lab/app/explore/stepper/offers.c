@@ -41,8 +41,8 @@ struct explore_position stepper_get_row_position(const struct explore *explore, 
     return position;
 }
 
-struct race_version stepper_get_version(const struct explore *explore,
-                                        const struct explore_position *position)
+struct race_version stepper_get_race_version(const struct explore *explore,
+                                             const struct explore_position *position)
 {
     struct race_version version = {.plan = position->plan, .actions = ~explore->hidden.actions};
     text_add(&TEXT(version.edits), position->uses_edits ? position->edits : "");
@@ -52,16 +52,16 @@ struct race_version stepper_get_version(const struct explore *explore,
 const struct order_row *stepper_find_row(const struct explore *explore, int row)
 {
     const struct explore_position position = stepper_get_row_position(explore, row);
-    const struct race_version version = stepper_get_version(explore, &position);
+    const struct race_version version = stepper_get_race_version(explore, &position);
     if (explore->position.tab != EXPERIMENT_NONE && row != STEPPER_EDITED_ROW &&
-        explore_withholds_value(explore, row))
+        explore_is_value_withheld(explore, row))
         return NULL;
     return order_rows_find(&explore->stepper->rows, &version);
 }
 
 bool stepper_has_challenge(const struct explore *explore)
 {
-    const struct experiment_stop *stop = explore_get_stop(explore);
+    const struct experiment_stop *stop = explore_get_tour_stop(explore);
     return stop && stop->is_challenge && !explore->position.has_won;
 }
 
@@ -95,7 +95,7 @@ static struct stepper_step get_tour_step(const struct explore *explore)
         return (struct stepper_step){has_ended ? STEPPER_START_OVER : STEPPER_NO_STEP, 0};
     if (explore_is_touring(explore))
         return (struct stepper_step){
-            explore_get_stop(explore) ? STEPPER_NEXT_STOP : STEPPER_BACK_TO_TOUR, 0};
+            explore_get_tour_stop(explore) ? STEPPER_NEXT_STOP : STEPPER_BACK_TO_TOUR, 0};
     return (struct stepper_step){STEPPER_LEAVE, 0};
 }
 

@@ -73,7 +73,7 @@ bool order_rows_are_busy(const struct order_rows *rows)
     return find_next_unfinished_row(rows) != NULL;
 }
 
-bool order_rows_work(struct order_rows *rows)
+bool order_rows_search_slice(struct order_rows *rows)
 {
     struct order_row *row = rows->searched ? rows->searched : find_next_unfinished_row(rows);
     if (!row)

@@ -36,7 +36,7 @@ const struct order_row *order_rows_find(const struct order_rows *rows,
                                         const struct race_version *version);
 bool order_rows_are_busy(const struct order_rows *rows);
 /* Does a few milliseconds of work, and returns false if all requested rows were done already. */
-bool order_rows_work(struct order_rows *rows);
+bool order_rows_search_slice(struct order_rows *rows);
 void order_rows_clear(struct order_rows *rows);
 
 /* Only a complete search can show that. */

@@ -39,7 +39,7 @@ void stepper_append_table(struct text *to, const struct explore *explore, enum l
         text_add(&TEXT(cells[0][0]),
                  explore->experiment->controls[explore->position.tab].label.in[language]);
     text_add(&TEXT(cells[0][1]), tr(language, "Orders", "실행 순서"));
-    text_add(&TEXT(cells[0][2]), stepper_get_broken_heading(explore, language));
+    text_add(&TEXT(cells[0][2]), stepper_get_violation_heading(explore, language));
     text_add(&TEXT(cells[0][3]), tr(language, "Deadlock", "데드락"));
     for (int i = 0; i < count; i++) {
         const struct order_row *row = stepper_find_row(explore, rows[i]);
@@ -121,8 +121,8 @@ static void append_request_listings(struct text *to, const struct explore *explo
     for (int side = 0; side < RACE_SIDES; side++) {
         char state[EXPLORE_LABEL_BYTES] = "";
         listing_build_for_request(&listing, explore->experiment, run, side, language);
-        stepper_append_side_title(to, explore, side, language);
-        stepper_append_side_state(&TEXT(state), run, side, language);
+        stepper_append_request_title(to, explore, side, language);
+        stepper_append_request_state(&TEXT(state), run, side, language);
         text_printf(to, state[0] ? " (%s)\n" : "%s\n", state);
         for (int i = 0; i < listing.line_count; i++) {
             const struct listed_line *line = &listing.lines[i];
@@ -130,8 +130,8 @@ static void append_request_listings(struct text *to, const struct explore *explo
                         line->result[0] ? "   -> " : "", line->result);
         }
     }
-    int count = listing_take_shared_items(items, explore->experiment, &explore->position.plan, run,
-                                          language);
+    int count = listing_collect_shared_items(items, explore->experiment, &explore->position.plan,
+                                             run, language);
     for (int i = 0; i < count; i++)
         text_printf(to, "%s: %s%s", items[i].name, items[i].value, i + 1 < count ? ", " : "\n");
 }
@@ -151,7 +151,7 @@ static void append_available_commands(struct text *to, const struct explore *exp
         text_add(to, explore->stepper->shows_hint ? tr(language, "h: Show me\n", "h: 정답 보기\n")
                                                   : tr(language, "h: Hint\n", "h: 힌트\n"));
     else if (stepper_shows_table(explore) && stepper_get_unsafe_order(explore))
-        text_printf(to, "p: %s\n", stepper_get_unsafe_label(explore, language));
+        text_printf(to, "p: %s\n", stepper_get_unsafe_order_label(explore, language));
     stepper_append_step_label(&TEXT(label), explore, language);
     if (!label[0])
         return;
@@ -160,9 +160,9 @@ static void append_available_commands(struct text *to, const struct explore *exp
     text_add(to, "\n");
 }
 
-void stepper_describe(const struct model *model, struct text *to)
+void stepper_describe_screen(const struct model *model, struct text *to)
 {
-    const struct explore *explore = explore_of(model);
+    const struct explore *explore = explore_get_state(model);
     append_plain_caption(to, explore, model->language);
     if (!explore->stepper->error.id && explore->stepper->run.session)
         append_request_listings(to, explore, model->language);
@@ -176,7 +176,7 @@ void stepper_describe(const struct model *model, struct text *to)
 /* Several moves may be typed at once. They are played up to the first that is impossible. */
 static bool play_typed_moves(struct model *model, const char *order)
 {
-    const struct explore *explore = explore_of(model);
+    const struct explore *explore = explore_get_state(model);
     for (int i = 0; order[i]; i++) {
         char why[LINE_BYTES] = "";
         struct error error;
@@ -195,29 +195,30 @@ static bool play_typed_moves(struct model *model, const char *order)
 /* Returns true if the state has to be printed again. */
 static bool run_stepper_input_line(struct model *model, const char *line)
 {
-    struct explore *explore = explore_of(model);
+    struct explore *explore = explore_get_state(model);
     const char *unsafe = stepper_get_unsafe_order(explore);
     char order[ORDER_BYTES];
     if (!line[0]) {
-        stepper_take_next_step(model);
+        stepper_press_main_button(model);
     } else if (strcmp(line, "h") == 0 && stepper_has_challenge(explore)) {
         stepper_show_hint(model);
     } else if (strcmp(line, "p") == 0 && unsafe && stepper_shows_table(explore)) {
         stepper_play_order(model, unsafe);
     } else if (strcmp(line, "R") == 0) {
         stepper_play_order(model, "");
-    } else if (experiment_read_order(explore->experiment, line, order, &(struct error){0})) {
+    } else if (experiment_parse_execution_order(explore->experiment, line, order,
+                                                &(struct error){0})) {
         return play_typed_moves(model, order);
     } else {
-        return explore_run_common_line(model, line);
+        return explore_run_common_command(model, line);
     }
     return true;
 }
 
-enum plain_way stepper_run_plain(struct model *model)
+enum plain_way stepper_run_plain_mode(struct model *model)
 {
     static char state[STATE_BYTES]; /* It is too large for the stack. */
-    struct explore *explore = explore_of(model);
+    struct explore *explore = explore_get_state(model);
     char line[LINE_BYTES];
     unsigned offers = PLAIN_AT_STEPPER | PLAIN_TEXT |
                       (explore->host->go_next ? PLAIN_BEFORE_GUESS : 0) |
@@ -227,13 +228,13 @@ enum plain_way stepper_run_plain(struct model *model)
          changed = run_stepper_input_line(model, line)) {
         if (changed) {
             struct text text = TEXT_CLEARED(state);
-            stepper_finish_work(explore);
+            stepper_finish_autoplay_and_searches(explore);
             if (!has_listed_settings && !explore_is_touring(explore) &&
                 stepper_shows_table(explore)) {
                 explore_append_settings(&text, model);
                 has_listed_settings = true;
             }
-            stepper_describe(model, &text);
+            stepper_describe_screen(model, &text);
             printf("\n%s", state);
         }
         enum plain_way way = plain_read(model, line, sizeof line, offers);

@@ -35,7 +35,7 @@ static struct text add_shared_item(struct item_list *list, const char *name)
 /* A key that is no constant is known once its line has run. Until then it is 1, as `key` is. */
 static int64_t find_key_used_by_line(const struct race_run *run, int side, unsigned line)
 {
-    const struct route_term *term = &listing_get_code(run, side)->lines[line].step.key;
+    const struct route_term *term = &listing_get_route_definition(run, side)->lines[line].step.key;
     int64_t key = term->type == TERM_NUMBER ? term->number : 1;
     for (int i = 0; i < run->move_count; i++)
         if (run->steps[i].side == side && run->steps[i].line == line && run->steps[i].has_key)
@@ -46,7 +46,7 @@ static int64_t find_key_used_by_line(const struct race_run *run, int side, unsig
 static bool is_table_updated(const struct race_run *run, uint32_t table)
 {
     for (int side = 0; side < RACE_SIDES; side++) {
-        const struct route_definition *code = listing_get_code(run, side);
+        const struct route_definition *code = listing_get_route_definition(run, side);
         for (unsigned i = 0; i < code->line_count; i++)
             if (code->lines[i].step.type == STEP_UPDATE && code->lines[i].step.target == table)
                 return true;
@@ -59,7 +59,7 @@ static void add_sql_table_item(struct item_list *list, const struct route_step *
 {
     struct world *world = race_get_world(list->run);
     const char *table = name_text(world, step->name);
-    const char *column = listing_get_column(list->experiment, table);
+    const char *column = listing_get_column_name(list->experiment, table);
     char name[2 * NAME_BYTES] = "";
     struct value rows;
     if (!is_table_updated(list->run, step->target)) {
@@ -69,7 +69,7 @@ static void add_sql_table_item(struct item_list *list, const struct route_step *
             text_printf(&value, tr(list->language, rows.number == 1 ? "%s row" : "%s rows", "%s행"),
                         GROUPED((uint64_t)rows.number));
     } else if (step->key.type != TERM_ABSENT && !step->key.is_list && !step->limit) {
-        if (listing_has_one_row(world, step->target) && key == 1)
+        if (listing_table_has_one_row(world, step->target) && key == 1)
             text_add(&TEXT(name), strcmp(column, "value") == 0 ? table : column);
         else
             text_printf(&TEXT(name), "%s #%" PRId64, table, key);
@@ -89,7 +89,8 @@ static void append_local_lock_holders(struct text *to, const struct race_run *ru
         bool holds = false;
         for (int i = 0; run->sides[side].state != SIDE_ENDED && i < run->move_count; i++) {
             const struct order_step *step = &run->steps[i];
-            const struct route_step *source = &listing_get_code(run, side)->lines[step->line].step;
+            const struct route_step *source =
+                &listing_get_route_definition(run, side)->lines[step->line].step;
             if (step->side == side && step->status == ORDER_STEP_DONE && source->name == lock &&
                 step_class_of(source->type) == STEP_CLASS_LOCK)
                 holds = source->type == STEP_LOCK;
@@ -137,15 +138,15 @@ static void add_measure_items(struct item_list *list, const struct experiment_pl
     }
 }
 
-int listing_take_shared_items(struct shared_item items[SHARED_ITEMS_MAX],
-                              const struct experiment *experiment,
-                              const struct experiment_plan *plan, const struct race_run *run,
-                              enum language language)
+int listing_collect_shared_items(struct shared_item items[SHARED_ITEMS_MAX],
+                                 const struct experiment *experiment,
+                                 const struct experiment_plan *plan, const struct race_run *run,
+                                 enum language language)
 {
     struct item_list list = {items, 0, experiment, run, language};
     add_measure_items(&list, plan);
     for (int side = 0; side < RACE_SIDES; side++) {
-        const struct route_definition *code = listing_get_code(run, side);
+        const struct route_definition *code = listing_get_route_definition(run, side);
         for (unsigned i = 0; i < code->line_count; i++) {
             const struct route_step *step = &code->lines[i].step;
             if (step_is_sql(step))

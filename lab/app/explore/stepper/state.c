@@ -75,16 +75,16 @@ static void request_order_rows(struct explore *explore)
     int rows[STEPPER_ROWS], count = stepper_list_rows(explore, rows);
     for (int i = 0; i < count; i++) {
         const struct explore_position position = stepper_get_row_position(explore, rows[i]);
-        versions[1 + i] = stepper_get_version(explore, &position);
+        versions[1 + i] = stepper_get_race_version(explore, &position);
     }
     order_rows_request(&explore->stepper->rows, explore->experiment, versions,
                        explore->is_preview ? 0 : 1 + count);
 }
 
-void stepper_follow_position(struct explore *explore, bool has_entered_stop)
+void stepper_sync_with_position(struct explore *explore, bool has_entered_stop)
 {
-    const struct race_version version = stepper_get_version(explore, &explore->position);
-    const struct experiment_stop *stop = explore_get_stop(explore);
+    const struct race_version version = stepper_get_race_version(explore, &explore->position);
+    const struct experiment_stop *stop = explore_get_tour_stop(explore);
     if (!explore->stepper)
         explore->stepper = xcalloc(1, sizeof *explore->stepper);
     struct stepper *stepper = explore->stepper;
@@ -107,7 +107,7 @@ void stepper_follow_position(struct explore *explore, bool has_entered_stop)
 
 void stepper_make_move(struct model *model, char letter)
 {
-    const struct explore *explore = explore_of(model);
+    const struct explore *explore = explore_get_state(model);
     struct explore_position next = explore->position;
     if (explore->stepper->error.id || !race_allows_move(&explore->stepper->run, letter))
         return;
@@ -115,27 +115,27 @@ void stepper_make_move(struct model *model, char letter)
     next.order[strlen(next.order) + 1] = 0;
     next.order[strlen(next.order)] = letter;
     explore->stepper->shows_orders = false;
-    explore_move(model, &next);
+    explore_move_to_position(model, &next);
 }
 
 void stepper_play_order(struct model *model, const char *order)
 {
-    struct explore_position next = explore_of(model)->position;
-    struct stepper *stepper = explore_of(model)->stepper;
+    struct explore_position next = explore_get_state(model)->position;
+    struct stepper *stepper = explore_get_state(model)->stepper;
     char script[ORDER_BYTES] = ""; /* The order may belong to a row that the move replaces. */
     text_add(&TEXT(script), order);
     next.order[0] = 0;
-    explore_move(model, &next);
+    explore_move_to_position(model, &next);
     memcpy(stepper->script, script, sizeof script);
     stepper->shows_orders = false;
 }
 
 void stepper_choose_row(struct model *model, int row)
 {
-    if (row == stepper_get_selected_row(explore_of(model)))
+    if (row == stepper_get_selected_row(explore_get_state(model)))
         return;
-    const struct explore_position next = stepper_get_row_position(explore_of(model), row);
-    explore_move(model, &next);
+    const struct explore_position next = stepper_get_row_position(explore_get_state(model), row);
+    explore_move_to_position(model, &next);
 }
 
 static void play_script_move(struct explore *explore)
@@ -149,7 +149,7 @@ static void play_script_move(struct explore *explore)
         stepper->script[0] = 0;
 }
 
-bool stepper_pass_time(struct explore *explore, uint64_t elapsed_ns)
+bool stepper_advance_autoplay(struct explore *explore, uint64_t elapsed_ns)
 {
     struct stepper *stepper = explore->stepper;
     if (!stepper->script[0] || (stepper->script_wait_ns += elapsed_ns) < SCRIPT_MOVE_NS)
@@ -159,10 +159,10 @@ bool stepper_pass_time(struct explore *explore, uint64_t elapsed_ns)
     return true;
 }
 
-void stepper_finish_work(struct explore *explore)
+void stepper_finish_autoplay_and_searches(struct explore *explore)
 {
     while (explore->stepper->script[0])
         play_script_move(explore);
-    while (order_rows_work(&explore->stepper->rows))
+    while (order_rows_search_slice(&explore->stepper->rows))
         continue;
 }

@@ -31,13 +31,13 @@ struct stepper {
 
 static inline bool stepper_is_open(const struct model *model)
 {
-    return explore_is_shown(model) && explore_of(model)->stepper;
+    return explore_is_shown(model) && explore_get_state(model)->stepper;
 }
 
 /* --- The position (state.c) ------------------------------------------------------------------- */
 
 /* Brings the race and the rows to Explore's position. */
-void stepper_follow_position(struct explore *explore, bool has_entered_stop);
+void stepper_sync_with_position(struct explore *explore, bool has_entered_stop);
 void stepper_close(struct explore *explore);
 /* `index` is the position of the impossible move in the order, from 0. */
 void stepper_set_impossible_move_error(struct error *error, const char *order, size_t index);
@@ -49,9 +49,9 @@ void stepper_make_move(struct model *model, char letter);
 void stepper_play_order(struct model *model, const char *order);
 void stepper_choose_row(struct model *model, int row);
 /* Returns true if a move was played. */
-bool stepper_pass_time(struct explore *explore, uint64_t elapsed_ns);
+bool stepper_advance_autoplay(struct explore *explore, uint64_t elapsed_ns);
 /* Plays the rest of the script and completes the table, for output without a clock. */
-void stepper_finish_work(struct explore *explore);
+void stepper_finish_autoplay_and_searches(struct explore *explore);
 
 /* --- What is offered (offers.c) --------------------------------------------------------------- */
 
@@ -60,8 +60,8 @@ void stepper_finish_work(struct explore *explore);
 int stepper_list_rows(const struct explore *explore, int rows[STEPPER_ROWS]);
 int stepper_get_selected_row(const struct explore *explore);
 struct explore_position stepper_get_row_position(const struct explore *explore, int row);
-struct race_version stepper_get_version(const struct explore *explore,
-                                        const struct explore_position *position);
+struct race_version stepper_get_race_version(const struct explore *explore,
+                                             const struct explore_position *position);
 /* Returns NULL while a tour withholds the row. */
 const struct order_row *stepper_find_row(const struct explore *explore, int row);
 bool stepper_has_challenge(const struct explore *explore); /* It has not been won yet. */
@@ -90,19 +90,20 @@ void stepper_make_caption(struct explore_caption *caption, const struct explore 
                           enum language language);
 void stepper_append_step_label(struct text *to, const struct explore *explore,
                                enum language language);
-const char *stepper_get_unsafe_label(const struct explore *explore, enum language language);
+const char *stepper_get_unsafe_order_label(const struct explore *explore, enum language language);
 void stepper_append_row_label(struct text *to, const struct explore *explore, int row,
                               enum language language);
-void stepper_append_side_title(struct text *to, const struct explore *explore, int side,
-                               enum language language);
+void stepper_append_request_title(struct text *to, const struct explore *explore, int side,
+                                  enum language language);
 /* Appends "waits for A", "crashed" or the like, and returns its style. */
-enum style stepper_append_side_state(struct text *to, const struct race_run *run, int side,
-                                     enum language language);
+enum style stepper_append_request_state(struct text *to, const struct race_run *run, int side,
+                                        enum language language);
 void stepper_append_move_label(struct text *to, const struct explore *explore, char letter,
                                bool is_short, enum language language);
-const char *stepper_get_broken_heading(const struct explore *explore, enum language language);
+const char *stepper_get_violation_heading(const struct explore *explore, enum language language);
 /* Appends "20 of 30", with a `+` if there are more orders. */
-void stepper_append_share(struct text *to, const struct order_row *row, enum language language);
+void stepper_append_violation_count(struct text *to, const struct order_row *row,
+                                    enum language language);
 void stepper_append_order(struct text *to, const char *order); /* "AAxBB" */
 
 /* --- Keys (keys.c) and the editor (editor.c) -------------------------------------------------- */
@@ -110,13 +111,13 @@ void stepper_append_order(struct text *to, const char *order); /* "AAxBB" */
 #define STEPPER_BUTTONS (EXPERIMENT_ACTIONS + 6)
 
 extern const struct action stepper_keys[];
-void stepper_take_next_step(struct model *model);
+void stepper_press_main_button(struct model *model);
 void stepper_show_hint(struct model *model); /* Only during a challenge. */
 /* Lists the buttons besides the main one and those of the two requests. */
 int stepper_list_buttons(const struct model *model, struct ui_button buttons[STEPPER_BUTTONS]);
-void stepper_step_row(struct model *model, int by);
+void stepper_select_adjacent_row(struct model *model, int by);
 void stepper_click_item(struct model *model, int32_t item);
-unsigned stepper_list_menu(const struct model *model, struct action rows[MENU_ROWS_MAX]);
+unsigned stepper_list_menu_items(const struct model *model, struct action rows[MENU_ROWS_MAX]);
 
 void stepper_open_editor(struct model *model);
 
@@ -124,7 +125,8 @@ void stepper_open_editor(struct model *model);
 
 void stepper_draw(const struct model *model, struct canvas *canvas, struct rect body);
 /* Returns the rows in which the two requests need no scrolling. */
-int stepper_measure_requests(const struct model *model, const struct canvas *canvas, int columns);
+int stepper_measure_requests_height(const struct model *model, const struct canvas *canvas,
+                                    int columns);
 /* Draws the requests and what they share. `sides` receives the boxes, and may be NULL. */
 void stepper_draw_requests(const struct model *model, struct canvas *canvas, struct rect area,
                            struct rect sides[RACE_SIDES]);
@@ -134,7 +136,7 @@ void stepper_draw_table(const struct model *model, struct canvas *canvas, struct
 void stepper_append_table(struct text *to, const struct explore *explore, enum language language);
 /* Appends each move of the run with its result, and then the outcome. */
 void stepper_append_moves(struct text *to, const struct explore *explore, enum language language);
-void stepper_describe(const struct model *model, struct text *to);
-enum plain_way stepper_run_plain(struct model *model);
+void stepper_describe_screen(const struct model *model, struct text *to);
+enum plain_way stepper_run_plain_mode(struct model *model);
 
 #endif

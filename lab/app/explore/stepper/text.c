@@ -10,8 +10,9 @@
 void stepper_append_order(struct text *to, const char *order)
 {
     for (; *order; order++)
-        text_add_char(to,
-                      (char)(race_get_side(*order) == RACE_NO_SIDE ? *order : *order - 'a' + 'A'));
+        text_add_char(
+            to,
+            (char)(race_get_request_index(*order) == RACE_NO_SIDE ? *order : *order - 'a' + 'A'));
 }
 
 void stepper_append_row_label(struct text *to, const struct explore *explore, int row,
@@ -27,8 +28,8 @@ void stepper_append_row_label(struct text *to, const struct explore *explore, in
                                    language);
 }
 
-void stepper_append_side_title(struct text *to, const struct explore *explore, int side,
-                               enum language language)
+void stepper_append_request_title(struct text *to, const struct explore *explore, int side,
+                                  enum language language)
 {
     const struct experiment_request *request =
         experiment_find_request(explore->experiment, &explore->position.plan, side);
@@ -47,8 +48,8 @@ static bool has_race_request_failed(const struct race_run *run, int side)
     return false;
 }
 
-enum style stepper_append_side_state(struct text *to, const struct race_run *run, int side,
-                                     enum language language)
+enum style stepper_append_request_state(struct text *to, const struct race_run *run, int side,
+                                        enum language language)
 {
     const struct race_side *state = &run->sides[side];
     const struct race_side *other = &run->sides[!side];
@@ -86,7 +87,7 @@ void stepper_append_move_label(struct text *to, const struct explore *explore, c
 {
     const struct experiment *experiment = explore->experiment;
     const struct race_run *run = &explore->stepper->run;
-    int side = race_get_side(letter);
+    int side = race_get_request_index(letter);
     if (side == RACE_NO_SIDE)
         text_add(to,
                  experiment->actions[experiment_find_action(experiment, (const char[]){letter, 0})]
@@ -101,7 +102,7 @@ void stepper_append_move_label(struct text *to, const struct explore *explore, c
                     'A' + side);
 }
 
-const char *stepper_get_unsafe_label(const struct explore *explore, enum language language)
+const char *stepper_get_unsafe_order_label(const struct explore *explore, enum language language)
 {
     const struct order_row *row =
         order_rows_find(&explore->stepper->rows, &explore->stepper->version);
@@ -135,7 +136,7 @@ void stepper_append_step_label(struct text *to, const struct explore *explore,
         text_add(to, tr(language, "Try another order", "다른 순서로 다시"));
         break;
     case STEPPER_PLAY_UNSAFE:
-        text_add(to, stepper_get_unsafe_label(explore, language));
+        text_add(to, stepper_get_unsafe_order_label(explore, language));
         break;
     case STEPPER_NEXT_ROW:
         text_add(to, tr(language, "Try: ", "다음: "));
@@ -144,7 +145,7 @@ void stepper_append_step_label(struct text *to, const struct explore *explore,
     }
 }
 
-const char *stepper_get_broken_heading(const struct explore *explore, enum language language)
+const char *stepper_get_violation_heading(const struct explore *explore, enum language language)
 {
     const struct experiment_invariant *first =
         experiment_get_invariant(explore->experiment, &explore->position.plan, 0);
@@ -153,7 +154,8 @@ const char *stepper_get_broken_heading(const struct explore *explore, enum langu
                : tr(language, "Break the invariant", "불변 조건 위반");
 }
 
-void stepper_append_share(struct text *to, const struct order_row *row, enum language language)
+void stepper_append_violation_count(struct text *to, const struct order_row *row,
+                                    enum language language)
 {
     text_printf(to, tr(language, "%s of ", "%s / "), GROUPED(row->counts.broken));
     text_printf(to, "%s%s", GROUPED(row->counts.orders), row->counts.is_complete ? "" : "+");
@@ -177,7 +179,7 @@ static bool fill_stepper_placeholder(void *user, const char *placeholder, struct
     if (control != EXPERIMENT_NONE)
         explore_append_value_label(to, explore->experiment, &explore->position.plan, control,
                                    explore->position.plan.values[control], filler->language);
-    else if (probe != EXPERIMENT_NONE && set_has(stepper->result.known, probe))
+    else if (probe != EXPERIMENT_NONE && bitset_contains(stepper->result.known, probe))
         figures_add_result(to, &stepper->result.figures[probe], filler->language);
     else if (probe == EXPERIMENT_NONE && row && row->is_done)
         text_add(to, GROUPED(strcmp(placeholder, "orders") == 0 ? row->counts.orders
@@ -204,14 +206,14 @@ static const struct experiment_text *find_headline(const struct explore *explore
     const struct stepper *stepper = explore->stepper;
     char keys[RACE_MOVES + 1] = "";
     for (int i = 0, count = 0; i < stepper->run.move_count; i++)
-        if (race_get_side(stepper->run.order[i]) == RACE_NO_SIDE)
+        if (race_get_request_index(stepper->run.order[i]) == RACE_NO_SIDE)
             keys[count++] = stepper->run.order[i];
     for (int i = 0; !explore->position.uses_edits && i < explore->experiment->headline_count; i++) {
         const struct experiment_headline *headline = &explore->experiment->headlines[i];
         bool has_condition = headline->condition != EXPERIMENT_NONE,
              has_keys = headline->after[0] || headline->after_any;
         if ((has_condition || has_keys) == of_result &&
-            (!has_condition || set_has(stepper->result.conditions, headline->condition)) &&
+            (!has_condition || bitset_contains(stepper->result.conditions, headline->condition)) &&
             (!has_keys ||
              (headline->after_any ? keys[0] != 0 : strcmp(keys, headline->after) == 0)) &&
             plan_meets_filter(explore->experiment, &explore->position.plan, explore->position.tab,
@@ -229,7 +231,7 @@ static void append_broken_invariants(struct text *to, const struct explore *expl
         const struct experiment_invariant *invariant =
             experiment_get_invariant(explore->experiment, &explore->position.plan, i);
         char found[EXPLORE_LABEL_BYTES] = "";
-        if (!set_has(stepper->run.broken, i))
+        if (!bitset_contains(stepper->run.broken, i))
             continue;
         figures_add_result(&TEXT(found), &stepper->result.figures[invariant->probe], language);
         text_printf(to,
@@ -295,7 +297,7 @@ void stepper_make_caption(struct explore_caption *caption, const struct explore 
 {
     const struct stepper *stepper = explore->stepper;
     const struct experiment_stop *stop =
-        explore->position.uses_edits ? NULL : explore_get_stop(explore);
+        explore->position.uses_edits ? NULL : explore_get_tour_stop(explore);
     const struct order_row *row = order_rows_find(&stepper->rows, &stepper->version);
     const struct error *error = stepper->error.id                     ? &stepper->error
                                 : stepper->run.outcome == ORDER_ERROR ? &stepper->run.error

@@ -12,7 +12,7 @@
 /* Draws Redis's memory and its disk. */
 bool persistence_draw_memory(struct stage *stage, struct canvas *canvas);
 /* Draws a master with at most one replica and any number of Sentinels. */
-bool failover_draw_pair(struct stage *stage, struct canvas *canvas);
+bool failover_draw_master_and_replica(struct stage *stage, struct canvas *canvas);
 /* Draws the packets of the client's first request. */
 bool flights_draw_first_request(struct stage *stage, struct canvas *canvas);
 /* Draws a chain of up to four tiers that have one or two components each. */

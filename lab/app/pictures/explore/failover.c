@@ -98,8 +98,8 @@ static struct ui_box make_master_box(struct stage *stage, const struct failover 
     const char *title = !view->replica   ? "Redis"
                         : view->promoted ? SAY("old master", "이전 마스터")
                                          : SAY("master", "마스터");
-    struct ui_box box =
-        shape_make_box(stage, view->master, UI_FIT(columns - 4, title, SAY("master", "마스터")));
+    struct ui_box box = shape_make_component_box(
+        stage, view->master, UI_FIT(columns - 4, title, SAY("master", "마스터")));
     box.name = "master";
     int64_t lost = view->lost_in_flight ? 0 : view->lost;
     if (view->diverged > 0) {
@@ -120,8 +120,8 @@ static struct ui_box make_replica_box(struct stage *stage, const struct failover
 {
     const char *title =
         view->promoted ? SAY("new master", "새 마스터") : SAY("replica", "레플리카");
-    struct ui_box box =
-        shape_make_box(stage, view->replica, UI_FIT(columns - 4, title, SAY("master", "마스터")));
+    struct ui_box box = shape_make_component_box(
+        stage, view->replica, UI_FIT(columns - 4, title, SAY("master", "마스터")));
     int64_t missing = view->promoted || view->lost > view->in_flight ? view->lost : view->in_flight;
     int64_t keys = look_number(view->look, view->replica, "keys");
     int64_t stored = view->acked - (view->diverged > missing ? view->diverged : missing), lost = 0;
@@ -321,7 +321,7 @@ static void draw_narrow_failover_layout(struct stage *stage, const struct failov
     ui_text(canvas, 1, arrow, 0, style, view->in_outage ? "×" : "▼");
 }
 
-bool failover_draw_pair(struct stage *stage, struct canvas *canvas)
+bool failover_draw_master_and_replica(struct stage *stage, struct canvas *canvas)
 {
     struct failover view;
     if (canvas->rows < 4 || canvas->columns < FAILOVER_MIN_COLUMNS ||

@@ -59,7 +59,8 @@ static struct ui_box make_memory_box(struct stage *stage, const struct persisten
                                      int columns)
 {
     const struct writes *writes = &view->writes;
-    struct ui_box box = shape_make_box(stage, view->redis, SAY("Redis memory", "Redis 메모리"));
+    struct ui_box box =
+        shape_make_component_box(stage, view->redis, SAY("Redis memory", "Redis 메모리"));
     enum style style = writes->risk > 0 ? STYLE_WARN : STYLE_STRONG;
     box.name = "memory";
     if (!box.state && look_number(view->look, view->redis, "loading")) {
@@ -196,7 +197,7 @@ static struct aof_layers make_aof_layers(struct stage *stage, const struct persi
     layers.buffer.name = "buffer";
     layers.buffer.dots = (struct ui_dots){0};
     layers.buffer.legend = SAY("in Redis", "Redis 내부");
-    layers.buffer.state = shape_get_state(stage, redis);
+    layers.buffer.state = shape_get_component_state(stage, redis);
     layers.buffer.border = layers.buffer.state ? STYLE_BAD : STYLE_TEXT;
     layers.page_cache.name = "page-cache";
     if (host) { /* The OS writes dirty pages back after this time, even without an fsync. */

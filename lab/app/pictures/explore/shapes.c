@@ -3,14 +3,15 @@
 
 enum { DEFAULT_SPAN_S = 60, MIN_DOT_CAPACITY = 10, ONE_LINE_WRITER_COLUMNS = 24 };
 
-const char *shape_get_state(const struct stage *stage, const struct part *part)
+const char *shape_get_component_state(const struct stage *stage, const struct part *part)
 {
     return part->destroyed ? SAY("DESTROYED", "파괴됨") : stage_state(stage, 0, part);
 }
 
-struct ui_box shape_make_box(const struct stage *stage, const struct part *part, const char *title)
+struct ui_box shape_make_component_box(const struct stage *stage, const struct part *part,
+                                       const char *title)
 {
-    const char *state = shape_get_state(stage, part);
+    const char *state = shape_get_component_state(stage, part);
     return (struct ui_box){.title = title,
                            .component = part->name,
                            .state = state,
@@ -105,8 +106,8 @@ void shape_fill_bar(struct canvas *canvas, int row, int column, int columns,
         ui_text(canvas, row, start, 0, canvas->flat ? STYLE_TEXT : style->text, label);
 }
 
-bool shape_write_if_blank(struct canvas *canvas, int row, int column, enum style style,
-                          const char *text)
+bool shape_write_text_if_area_blank(struct canvas *canvas, int row, int column, enum style style,
+                                    const char *text)
 {
     int end = column + ui_width(text);
     if (row < 0 || row >= canvas->rows || column < 0 || end > canvas->columns)

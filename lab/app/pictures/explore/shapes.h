@@ -6,9 +6,10 @@
 #include "lab/app/pictures/redis.h"
 
 /* Like stage_state(), but it distinguishes a destroyed host from one without power. */
-const char *shape_get_state(const struct stage *stage, const struct part *part);
+const char *shape_get_component_state(const struct stage *stage, const struct part *part);
 /* Returns a box that is red and names its state while the component is down. */
-struct ui_box shape_make_box(const struct stage *stage, const struct part *part, const char *title);
+struct ui_box shape_make_component_box(const struct stage *stage, const struct part *part,
+                                       const char *title);
 const char *shape_get_client_title(const struct stage *stage, const struct part *client);
 /* Returns the box of a client that writes, with the count of its acknowledged writes. */
 struct ui_box shape_make_writer_box(struct stage *stage, const struct part *client, int columns);
@@ -38,7 +39,7 @@ struct bar_style {
 void shape_fill_bar(struct canvas *canvas, int row, int column, int columns,
                     const struct bar_style *style, const char *label);
 /* Writes text only if it fits and has a blank cell on each side.  Returns whether it did. */
-bool shape_write_if_blank(struct canvas *canvas, int row, int column, enum style style,
-                          const char *text);
+bool shape_write_text_if_area_blank(struct canvas *canvas, int row, int column, enum style style,
+                                    const char *text);
 
 #endif

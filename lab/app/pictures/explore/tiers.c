@@ -84,8 +84,8 @@ static bool group_processes_into_tiers(const struct stage *stage, struct tiers *
         for (const struct part *part = look->parts; part < end && next.count < TIER_MEMBERS; part++)
             if (is_process_without_tier(tiers, part) &&
                 tier_calls_replica_group(look, &tiers->list[tiers->count - 1], part->family))
-                next.members[next.count++] =
-                    (struct tier_member){.part = part, .state = shape_get_state(stage, part)};
+                next.members[next.count++] = (struct tier_member){
+                    .part = part, .state = shape_get_component_state(stage, part)};
         if (next.count == 0)
             break;
         tiers->list[tiers->count++] = next;

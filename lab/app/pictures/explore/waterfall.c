@@ -230,12 +230,13 @@ static void draw_lost_ack_or_fin_note(struct stage *stage, const struct waterfal
             continue;
         const char *text = PRINT("× %s lost", "× %s 손실", packet->name);
         int start = convert_request_time_to_column(view, request, request->packets[0].sent_ns);
-        if (!shape_write_if_blank(
+        if (!shape_write_text_if_area_blank(
                 canvas, row,
                 convert_request_time_to_column(view, request, get_request_end_ns(view, request)) +
                     1,
                 STYLE_BAD, text))
-            shape_write_if_blank(canvas, row, start - 1 - ui_width(text), STYLE_BAD, text);
+            shape_write_text_if_area_blank(canvas, row, start - 1 - ui_width(text), STYLE_BAD,
+                                           text);
         return;
     }
 }
@@ -251,7 +252,7 @@ static void draw_connection_outcome_note(struct stage *stage, const struct water
     int room = canvas->columns - column;
     if (has_request_failed(view, request)) {
         const char *failed = SAY("failed", "실패");
-        shape_write_if_blank(
+        shape_write_text_if_area_blank(
             canvas, row, column, STYLE_BAD,
             close ? UI_FIT(room, SAY("failed: connection closed", "실패: 이미 닫힌 커넥션"), failed)
                   : UI_FIT(room, failed));
@@ -259,12 +260,13 @@ static void draw_connection_outcome_note(struct stage *stage, const struct water
                close->sent_ns <= view->requests.now_ns) {
         uint64_t idle_ns = look_setting(view->ends.look, view->ends.server, "keepalive_timeout");
         const char *idle = stage_age(stage, idle_ns);
-        shape_write_if_blank(canvas, row, column, STYLE_MUTED,
-                             UI_FIT(room,
-                                    PRINT("idle for %s, then closed by the server",
-                                          "%s 동안 유휴 상태여서 서버가 닫음", idle),
-                                    PRINT("closed after %s idle", "%s 뒤 서버가 닫음", idle),
-                                    SAY("then closed", "이후 닫힘")));
+        shape_write_text_if_area_blank(
+            canvas, row, column, STYLE_MUTED,
+            UI_FIT(room,
+                   PRINT("idle for %s, then closed by the server",
+                         "%s 동안 유휴 상태여서 서버가 닫음", idle),
+                   PRINT("closed after %s idle", "%s 뒤 서버가 닫음", idle),
+                   SAY("then closed", "이후 닫힘")));
     }
 }
 
@@ -305,8 +307,8 @@ static void draw_phase_legend(struct stage *stage, const struct waterfall *view,
                                  get_bar_label(stage, view, phase, 7));
     }
     for (int row = 0; row < rows && legend[0]; row++)
-        if (shape_write_if_blank(canvas, row, canvas->columns - ui_width(legend), STYLE_MUTED,
-                                 legend))
+        if (shape_write_text_if_area_blank(canvas, row, canvas->columns - ui_width(legend),
+                                           STYLE_MUTED, legend))
             return;
 }
 
@@ -317,9 +319,10 @@ static bool draw_time_mark(struct stage *stage, struct canvas *canvas, int row, 
                            enum style style, const char *label)
 {
     column = ui_min(column, canvas->columns - 1);
-    return shape_write_if_blank(canvas, row, column, style, stage_print(stage, "↑ %s", label)) ||
-           shape_write_if_blank(canvas, row, column - ui_width(label) - 1, style,
-                                stage_print(stage, "%s ↑", label));
+    return shape_write_text_if_area_blank(canvas, row, column, style,
+                                          stage_print(stage, "↑ %s", label)) ||
+           shape_write_text_if_area_blank(canvas, row, column - ui_width(label) - 1, style,
+                                          stage_print(stage, "%s ↑", label));
 }
 
 /* The marks have the row below the last request, if there is one. */
@@ -331,10 +334,10 @@ static void draw_total_time_labels(struct stage *stage, const struct waterfall *
     if (view->total_ns && rows < canvas->rows) {
         draw_time_mark(stage, canvas, rows, end, STYLE_STRONG, total);
     } else if (view->total_ns &&
-               !shape_write_if_blank(canvas, last, end + 1, STYLE_STRONG, total)) {
+               !shape_write_text_if_area_blank(canvas, last, end + 1, STYLE_STRONG, total)) {
         const char *text = PRINT(UI_MUTED("total") " %s", UI_MUTED("합계") " %s", total);
         for (int column = end; column >= view->left; column--)
-            if (shape_write_if_blank(canvas, last, column, STYLE_STRONG, text))
+            if (shape_write_text_if_area_blank(canvas, last, column, STYLE_STRONG, text))
                 break;
     }
     if (!view->previous_ns)
@@ -346,8 +349,8 @@ static void draw_total_time_labels(struct stage *stage, const struct waterfall *
                        STYLE_MUTED, before))
         return;
     for (int row = 0; row < rows; row++)
-        if (shape_write_if_blank(canvas, row, canvas->columns - ui_width(before), STYLE_MUTED,
-                                 before))
+        if (shape_write_text_if_area_blank(canvas, row, canvas->columns - ui_width(before),
+                                           STYLE_MUTED, before))
             return;
 }
 
@@ -365,8 +368,8 @@ static void draw_time_axis(struct stage *stage, const struct waterfall *view, st
         const char *label = captured_format_time(stage, time_ns);
         int column =
             ui_max(view->left, convert_time_to_column(view, time_ns) - ui_width(label) / 2);
-        shape_write_if_blank(canvas, row, ui_min(column, canvas->columns - ui_width(label)),
-                             STYLE_MUTED, label);
+        shape_write_text_if_area_blank(
+            canvas, row, ui_min(column, canvas->columns - ui_width(label)), STYLE_MUTED, label);
     }
 }
 

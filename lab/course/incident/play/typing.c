@@ -318,7 +318,7 @@ static void command_type(struct oncall *oncall, const char *line)
         quotes_read(words); /* SQL has its own use for them */
     if (!language_split(&command, words, 0, &error) ||
         !rules_read(oncall, &command, &act, &error)) {
-        pasted_explain_line(&error, &command, words, PASTED_WORLD);
+        diagnose_paste_error_in_line(&error, &command, words, PASTED_WORLD);
         call_say_error(oncall, ONCALL_REFUSED, &error);
         return;
     }

@@ -61,8 +61,8 @@ static bool is_shell_invocation(const struct flag *flags, uint32_t count)
            strchr(flags[1].words, 'c');
 }
 
-struct flag *compose_command(const struct compose *compose, const struct compose_service *service,
-                             uint32_t *count)
+struct flag *compose_split_command(const struct compose *compose,
+                                   const struct compose_service *service, uint32_t *count)
 {
     struct flag *flags = read_entrypoint_and_command(compose, service, count);
     if (service->pod)

@@ -78,7 +78,7 @@ static void command_take(const struct compose *compose, const struct compose_ser
     const char *last = NULL;
     uint32_t count;
     if (!strstr(service->command, "sh -")) {
-        struct flag *flags = compose_command(compose, service, &count);
+        struct flag *flags = compose_split_command(compose, service, &count);
         flags_take(given, flags, count);
         flags_free(flags, count);
         return;

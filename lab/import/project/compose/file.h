@@ -208,8 +208,8 @@ int compose_find(const struct compose *compose, const char *host, size_t bytes);
 void compose_command_read(const struct compose *compose, struct compose_service *service);
 /* What the container runs, entrypoint and command, split as a shell does; a `sh -c` is left away.
  * To be freed with flags_free. */
-struct flag *compose_command(const struct compose *compose, const struct compose_service *service,
-                             uint32_t *count);
+struct flag *compose_split_command(const struct compose *compose,
+                                   const struct compose_service *service, uint32_t *count);
 
 /* --- compose/container.c ---------------------------------------------------------------------- */
 /* Its environment, from `environment` and `env_file`. */

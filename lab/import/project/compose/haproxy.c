@@ -22,7 +22,7 @@ char *compose_haproxy_path(const struct compose *compose, const struct compose_s
     uint32_t count;
     if (!compose_haproxy_is(service))
         return NULL;
-    struct flag *flags = compose_command(compose, service, &count);
+    struct flag *flags = compose_split_command(compose, service, &count);
     for (uint32_t i = 0; i + 1 < count && !found; i++)
         if (strcmp(flags[i].words, "-f") == 0)
             found = compose_mounted(service, flags[i + 1].words);

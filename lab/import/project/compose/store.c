@@ -192,7 +192,7 @@ static int settings_read(struct compose *compose, const struct compose_service *
                          struct settings *settings)
 {
     uint32_t count;
-    struct flag *flags = compose_command(compose, service, &count);
+    struct flag *flags = compose_split_command(compose, service, &count);
     if (count == 0 && service->image_command[0]) {
         flags_free(flags, count);
         flags = flags_split(service->image_command, service->line, 1, &count);
@@ -377,7 +377,7 @@ void compose_sentinel_make(struct compose *compose, struct compose_service *serv
     struct watch watch = {.store = -1};
     char machine[PLAN_NAME];
     uint32_t count;
-    struct flag *flags = compose_command(compose, service, &count);
+    struct flag *flags = compose_split_command(compose, service, &count);
     for (uint32_t i = 0; i < compose->service_count; i++) /* which of them are replicas? */
         if (compose->services[i].part == PART_STORE)
             compose_make(compose, i);

@@ -90,7 +90,7 @@ static void cluster_take(struct compose *compose, const struct compose_service *
 {
     struct source_line factory = spring_feature(service, FEATURE_OWN_LETTUCE),
                        periodic = spring_feature(service, FEATURE_PERIODIC_REFRESH);
-    lettuce_adaptive_refresh_take(compose, service, given);
+    lettuce_import_adaptive_refresh(compose, service, given);
     if (periodic.file) {
         given_try(given, "cluster.refresh.period", "60s");
         import_assume_setting(
@@ -162,7 +162,7 @@ void spring_client_take(struct compose *compose, const struct compose_service *s
     if (uses_redisson(service) || spring_uses_jedis(service))
         return;
     given_try(given, "redis_client", "lettuce");
-    lettuce_keepalive_take(compose, service, given);
+    lettuce_import_keepalive(compose, service, given);
     if (has_topology)
         (used->cluster ? cluster_take : sentinel_take)(compose, service, given, used->address);
 }

@@ -69,8 +69,8 @@ static void apply_keepalive_defaults(const struct compose_service *service, stru
     given_try(given, "tcp_keepcnt", "3");
 }
 
-void lettuce_keepalive_take(struct compose *compose, const struct compose_service *service,
-                            struct given *given)
+void lettuce_import_keepalive(struct compose *compose, const struct compose_service *service,
+                              struct given *given)
 {
     const struct source_line source = spring_feature(service, FEATURE_KEEPALIVE);
     char *code = source.file ? source_code_read(source.file) : NULL;
@@ -98,8 +98,8 @@ void lettuce_keepalive_take(struct compose *compose, const struct compose_servic
     free(code);
 }
 
-void lettuce_adaptive_refresh_take(struct compose *compose, const struct compose_service *service,
-                                   struct given *given)
+void lettuce_import_adaptive_refresh(struct compose *compose, const struct compose_service *service,
+                                     struct given *given)
 {
     const struct source_line source = spring_feature(service, FEATURE_ADAPTIVE_REFRESH);
     char *code = source.file ? source_code_read(source.file) : NULL;

@@ -5,10 +5,10 @@
 
 #include "lab/import/project/spring/runtime.h"
 
-void lettuce_keepalive_take(struct compose *compose, const struct compose_service *service,
-                            struct given *given);
+void lettuce_import_keepalive(struct compose *compose, const struct compose_service *service,
+                              struct given *given);
 /* Adds the default of adaptive refresh, and what the code sets in its place. */
-void lettuce_adaptive_refresh_take(struct compose *compose, const struct compose_service *service,
-                                   struct given *given);
+void lettuce_import_adaptive_refresh(struct compose *compose, const struct compose_service *service,
+                                     struct given *given);
 
 #endif

@@ -4,7 +4,7 @@
 #include "lab/app/open/home.h"
 #include "lab/screens/lesson/flow/flow.h"
 
-bool flow_has_explore(const struct model *model)
+bool flow_has_explore_step(const struct model *model)
 {
     const struct flow *flow = flow_of(model);
     return flow->mode == FLOW_LESSON && (!flow->group || flow->group->starts_with_tour) &&
@@ -25,7 +25,7 @@ static void merge_experiment_mask(struct experiment_mask *to, const struct exper
         to->values[i] |= mask->values[i];
 }
 
-bool flow_open_explore(struct model *model, struct text *why)
+bool flow_open_explore_step(struct model *model, struct text *why)
 {
     static const struct words next_label = {{"Next: Guess", "다음: 예측"}};
     static const struct explore_host host = {&next_label, go_to_guess_step, flow_open_sandbox};

@@ -120,7 +120,7 @@ static void show_screen(struct model *model, enum lesson_step step)
         screen_named(model, lesson_step_name(step == STEP_BRIEF ? STEP_TRY : step));
     if (step == STEP_PREDICT && group && group->guess_screen)
         screen = group->guess_screen;
-    if (step < STEP_PREDICT && flow_has_explore(model))
+    if (step < STEP_PREDICT && flow_has_explore_step(model))
         screen = screen_named(model, "explore");
     model_show_first(model, screen);
     model->asking = FIELD_NONE;
@@ -148,7 +148,7 @@ static bool enter_step(struct model *model, enum lesson_step step)
         return false;
     if (step >= STEP_PREDICT)
         explore_close(model);
-    else if (flow_has_explore(model) && !flow_open_explore(model, &TEXT(why)))
+    else if (flow_has_explore_step(model) && !flow_open_explore_step(model, &TEXT(why)))
         return skip_broken_explore(model, why);
     flow->step = step;
     flow->furthest = step > flow->furthest ? step : flow->furthest;
@@ -238,7 +238,7 @@ bool flow_has_previous(const struct model *model)
     const struct flow *flow = flow_of(model);
     return flow->mode == FLOW_LESSON &&
            (flow->step > STEP_PREDICT || flow_act_before(model) != NO_ACT ||
-            (flow->step == STEP_PREDICT && flow_has_explore(model)));
+            (flow->step == STEP_PREDICT && flow_has_explore_step(model)));
 }
 
 void flow_previous(struct model *model)

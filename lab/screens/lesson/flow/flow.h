@@ -124,9 +124,10 @@ bool flow_redo(struct model *model, const char *line, struct error *error);
 
 /* --- Explore (explore.c) ---------------------------------------------------------------------- */
 
-bool flow_has_explore(const struct model *model); /* Reviews and a meeting's guests have none. */
+bool flow_has_explore_step(
+    const struct model *model); /* Reviews and a meeting's guests have none. */
 /* Opens the lesson's experiment, or returns false with the reason in `why`. */
-bool flow_open_explore(struct model *model, struct text *why);
+bool flow_open_explore_step(struct model *model, struct text *why);
 
 /* --- Watch (watch.c) -------------------------------------------------------------------------- */
 

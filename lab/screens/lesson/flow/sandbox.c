@@ -120,5 +120,5 @@ void flow_to_sandbox(struct model *model)
     flow_open_sandbox(model, flow_of(model)->lesson->world_path, script);
     free(script);
     if (!model->guide)
-        sandbox_keep_picture(model, &(struct kept_picture){picture, .unit = picture->unit});
+        sandbox_inherit_picture(model, &(struct kept_picture){picture, .unit = picture->unit});
 }

@@ -136,9 +136,9 @@ static bool has_begun(const struct model *model)
 {
     const struct flow *flow = flow_of(model);
     return flow->attempt.meeting_ms || flow_acts_guessed(model) ||
-           flow->furthest > (flow_has_explore(model) ? STEP_TRY
-                             : flow->plain           ? STEP_BRIEF
-                                                     : STEP_PREDICT);
+           flow->furthest > (flow_has_explore_step(model) ? STEP_TRY
+                             : flow->plain                ? STEP_BRIEF
+                                                          : STEP_PREDICT);
 }
 
 void save_step(struct model *model)
@@ -242,7 +242,7 @@ static void read_guesses(struct model *model)
 
 static enum lesson_step get_first_step(const struct model *model)
 {
-    return flow_has_explore(model) ? STEP_TRY : STEP_PREDICT;
+    return flow_has_explore_step(model) ? STEP_TRY : STEP_PREDICT;
 }
 
 /* Why needs the run, so that is watched again. */

@@ -14,7 +14,7 @@ static int current_step(const struct model *model)
     enum lesson_step step = flow_of(model)->step;
     if (model->screen == &takeaway_screen)
         return TAKEAWAY;
-    if (step < STEP_PREDICT && flow_has_explore(model))
+    if (step < STEP_PREDICT && flow_has_explore_step(model))
         return EXPLORE;
     return step <= STEP_PREDICT ? GUESS : step == STEP_WATCH ? WATCH : WHY;
 }
@@ -114,7 +114,7 @@ void meeting_header(const struct model *model, struct page_header *header)
     int step = model->screen == &what_if_screen ? EXPLORE : current_step(model);
     bool is_wide = model->columns >= CANVAS_LARGE_COLUMNS;
     /* A small screen has room for four tabs, so Explore takes the place of the last one. */
-    int first = step == EXPLORE || (is_wide && flow_has_explore(model)) ? EXPLORE : GUESS;
+    int first = step == EXPLORE || (is_wide && flow_has_explore_step(model)) ? EXPLORE : GUESS;
     int end = is_wide ? MEETING_STEPS : first + MEETING_STEPS - 1;
     int around = is_wide ? 56 + 12 * (first == EXPLORE) : model->columns >= 80 ? 38 : 7;
     header->note = UI_FIT(model->columns - around - ui_width(header->title), notes[0], notes[1],

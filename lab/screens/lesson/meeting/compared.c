@@ -15,7 +15,7 @@ static int count_complete_rows(const struct explore *explore)
     if (explore_is_computing(explore) || (explore->stepper && !stepper_shows_table(explore)))
         return 0;
     for (int i = 0; i < value_count; i++) {
-        if (explore_withholds_value(explore, values[i]))
+        if (explore_is_value_withheld(explore, values[i]))
             return 0;
         count += explore->stepper || explore_row_has_figures(explore_get_row(explore, values[i]));
     }
@@ -41,15 +41,15 @@ static uint32_t find_comparison(const struct lesson_record *record, const char *
     return index;
 }
 
-void meeting_note_comparison(struct model *model)
+void meeting_record_comparison(struct model *model)
 {
     if (!meeting_is_on(model) || !explore_is_shown(model))
         return;
     struct lesson_record *record = &meeting_of(model)->records[meeting_of(model)->at];
-    struct comparison comparison = {.row_count = count_complete_rows(explore_of(model))};
+    struct comparison comparison = {.row_count = count_complete_rows(explore_get_state(model))};
     if (comparison.row_count < MIN_COMPARED_ROWS)
         return;
-    describe_comparison(&comparison, explore_of(model));
+    describe_comparison(&comparison, explore_get_state(model));
     uint32_t index = find_comparison(record, comparison.heading[LANGUAGE_EN]);
     assert(index <= COMPARISONS_MAX);
     if (index == COMPARISONS_MAX) {

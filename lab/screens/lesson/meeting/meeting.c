@@ -242,7 +242,7 @@ static void on_tick(struct model *model)
     takeaway_keep_draft(model);
     rounds_keep_draft(model);
     invited_keep_draft(model);
-    meeting_note_comparison(model);
+    meeting_record_comparison(model);
 }
 
 static void restored(struct model *model)

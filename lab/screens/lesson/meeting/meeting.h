@@ -131,7 +131,8 @@ void meeting_header(const struct model *model, struct page_header *header);
 
 bool meeting_offers_what_if(const struct model *model);
 void meeting_open_what_if(struct model *model);
-void meeting_note_comparison(struct model *model); /* Does nothing if it has been noted already. */
+void meeting_record_comparison(
+    struct model *model); /* Does nothing if it has been noted already. */
 
 /* --- Notes (notes.c) and the link (link.c) ---------------------------------------------------- */
 

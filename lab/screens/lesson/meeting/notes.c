@@ -19,7 +19,7 @@ static void add_status(struct text *to, const struct model *model)
     struct canvas canvas;
     char value[4 * VALUE_COLUMNS];
     if (explore_is_shown(model))
-        explore_take_stage(&stage, model);
+        explore_fill_picture_stage(&stage, model);
     else if (flow_active(model))
         flow_stage(&stage, model);
     else
@@ -65,11 +65,12 @@ static void save_note(struct model *model)
     struct text text = TEXT(words);
     const char *remark = model->field.text + strspn(model->field.text, " ");
     text_add(&text, remark);
-    if (model->session && !(explore_is_shown(model) && explore_of(model)->stepper)) {
+    if (model->session && !(explore_is_shown(model) && explore_get_state(model)->stepper)) {
         text_add(&text, *remark ? " (" : "");
         clock_add(&text,
-                  explore_is_shown(model) ? playback_get_clock_ns(&explore_of(model)->playback)
-                                          : model->look.now_ns,
+                  explore_is_shown(model)
+                      ? playback_get_clock_ns(&explore_get_state(model)->playback)
+                      : model->look.now_ns,
                   1);
         add_status(&text, model);
         if (!flow_active(model)) /* A lesson does not show these metrics. */
@@ -100,7 +101,7 @@ static const struct screen note_field = {
 void note_open(struct model *model)
 {
     drive_play(model, false);
-    if (explore_is_shown(model) && explore_of(model)->playback.is_playing)
+    if (explore_is_shown(model) && explore_get_state(model)->playback.is_playing)
         explore_toggle_playback(model);
     meeting_of(model)->noting_from = model->asking;
     model->asking = &note_field;

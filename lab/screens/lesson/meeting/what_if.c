@@ -7,7 +7,7 @@
 
 bool meeting_offers_what_if(const struct model *model)
 {
-    return meeting_is_on(model) && flow_has_explore(model) && flow_of(model)->ended &&
+    return meeting_is_on(model) && flow_has_explore_step(model) && flow_of(model)->ended &&
            flow_of(model)->step >= STEP_WATCH && !explore_is_shown(model);
 }
 
@@ -62,8 +62,8 @@ const struct screen what_if_screen = {.name = "what-if",
                                       .back = TO_HOME,
                                       .draw = draw_what_if_screen,
                                       .keys = what_if_keys,
-                                      .step = explore_step_value,
+                                      .step = explore_select_adjacent_value,
                                       .row_clicked = explore_click_row,
                                       .item_clicked = explore_click_item,
-                                      .list_menu = explore_list_menu,
-                                      .describe = explore_describe};
+                                      .list_menu = explore_list_menu_items,
+                                      .describe = explore_describe_screen};

@@ -210,7 +210,7 @@ static enum plain_way play_step(struct model *model, bool may_skip)
         return work(model);
     default:
         if (explore_is_shown(model))
-            return explore_run_plain(model);
+            return explore_run_plain_mode(model);
         return model->asking ? guess(model, may_skip) : plain_try(model);
     }
 }

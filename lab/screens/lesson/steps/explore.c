@@ -16,9 +16,9 @@ const struct screen explore_step_screen = {.name = "explore",
                                            .back = TO_HOME,
                                            .draw = draw_explore_step,
                                            .keys = explore_step_keys,
-                                           .step = explore_step_value,
+                                           .step = explore_select_adjacent_value,
                                            .row_clicked = explore_click_row,
                                            .item_clicked = explore_click_item,
-                                           .list_menu = explore_list_menu,
+                                           .list_menu = explore_list_menu_items,
                                            .lines = step_plain,
-                                           .describe = explore_describe};
+                                           .describe = explore_describe_screen};

@@ -47,7 +47,8 @@ struct rect lesson_header(const struct model *model, struct canvas *canvas)
     struct page_tab tabs[STEP_TABS];
     char note[48] = "";
     char position[64] = "";
-    int first = flow_has_explore(model) ? STEP_TRY : STEP_PREDICT, count = STEP_WORK + 1 - first;
+    int first = flow_has_explore_step(model) ? STEP_TRY : STEP_PREDICT,
+        count = STEP_WORK + 1 - first;
     int current = ui_max(0, (int)flow->step - first);
     for (int i = 0; i < count; i++)
         tabs[i] = (struct page_tab){labels[first - STEP_TRY + i].in[language],
@@ -63,7 +64,7 @@ struct rect lesson_header(const struct model *model, struct canvas *canvas)
                                  .current = current,
                                  .steps = true};
     /* Explore is dense, so a small screen names only the present step. */
-    if (flow->step < STEP_PREDICT && flow_has_explore(model) && !canvas->large) {
+    if (flow->step < STEP_PREDICT && flow_has_explore_step(model) && !canvas->large) {
         text_printf(&TEXT(position), UI_YOU("%s"), tabs[0].label);
         /* On a phone, a long title needs the whole row. */
         int room = canvas->columns - ui_width(header.title) - PHONE_HEADER_MARGINS;

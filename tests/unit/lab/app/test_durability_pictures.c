@@ -18,8 +18,8 @@ static void expect_commit_mark_below(const char *place)
     assert_non_null(row);
     row = strchr(row, '\n') + 1;
     assert_ptr_equal(strstr(shown.text, "COMMIT returns here"), row + strspn(row, " "));
-    sweep_sizes();
-    expect_count(1, "COMMIT returns here");
+    draw_picture_at_all_sizes();
+    assert_text_count(1, "COMMIT returns here");
 }
 
 static void the_mark_is_on_the_last_place_that_commit_waits_for(void **unused)
@@ -42,15 +42,15 @@ static void a_power_cut_loses_the_page_cache_unless_a_replica_has_it(void **unus
     (void)unused;
     open_run("commits", shop, RELAXED "at 2.9s power-cut db-1");
     run_until(3500);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     int64_t unsynced = read_metric("orders.lost");
     assert_in_range(unsynced, 80, 100);
     expect_number("%s lost", unsynced);
 
     open_run("commits", shop, RELAXED SEMI_SYNC "at 2.9s power-cut db-1");
     run_until(3500);
-    sweep_sizes();
-    expect_count(0, "lost");
+    draw_picture_at_all_sizes();
+    assert_text_count(0, "lost");
     expect_number("%s wiped", unsynced);
     expect_number("%s orders", read_metric("orders.acked") - unsynced);
     expect_number("%s orders", read_metric("orders.acked"));
@@ -61,21 +61,21 @@ static void a_destroyed_host_loses_what_only_its_disk_had(void **unused)
     (void)unused;
     open_run("commits", shop, "at 2.9s destroy db-1");
     run_until(3500);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     expect_text("DESTROYED");
     expect_number("%s lost", read_metric("orders.acked"));
-    expect_count(0, "safe");
+    assert_text_count(0, "safe");
 
     open_run("commits", shop, SEMI_SYNC "at 2s cut db-1 db-2\nat 7s destroy db-1");
     run_until(4500);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     expect_text("COMMIT waiting 2 s");
     run_until(6500);
     expect_commit_mark_below("disk");
     expect_text("semi-sync OFF");
     expect_number("%s only here", read_metric("db.at_risk_disk"));
     run_until(7500);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     expect_number("%s lost", read_metric("orders.lost"));
     expect_number("%s orders", read_metric("orders.acked") - read_metric("orders.lost"));
 }

@@ -37,15 +37,15 @@ static void each_connection_has_a_handshake(void **unused)
         snprintf(changes, sizeof changes, "%s%s", protocols[i / 2], i % 2 ? REUSE : "");
         open_run("waterfall", keep_alive, changes);
         run_until(4000);
-        sweep_sizes();
+        draw_picture_at_all_sizes();
         expect_total_of_run();
-        expect_count(5, "GET");
+        assert_text_count(5, "GET");
         int connects = (int)read_metric("visitor.connects");
         assert_int_equal(connects, i % 2 ? 1 : 5);
-        expect_count(connects, i / 2 == 0 ? "handshake" : i / 2 == 3 ? "QUIC" : "TLS");
+        assert_text_count(connects, i / 2 == 0 ? "handshake" : i / 2 == 3 ? "QUIC" : "TLS");
         assert_int_equal(shown.stage.picture->count_items(&shown.stage), connects);
         shown.selected = (unsigned)connects;
-        sweep_sizes();
+        draw_picture_at_all_sizes();
         expect_text(i / 2 == 3 ? "Initial" : "SYN-ACK");
     }
 }
@@ -57,13 +57,13 @@ static void the_bars_grow_on_a_fixed_axis_that_two_runs_share(void **unused)
     shown.span_ns = 600 * MS_NS;
     shown.previous_span_ns = 1000 * MS_NS;
     run_until(150);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     assert_int_equal(count_cells(0, STYLE_WARN), 10);
     assert_int_equal(count_cells(0, STYLE_FLOW), 5);
     assert_int_equal(count_cells(1, STYLE_FLOW), 0);
-    expect_count(0, "↑ 600 ms");
+    assert_text_count(0, "↑ 600 ms");
     run_until(700);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     assert_int_equal(count_cells(0, STYLE_WARN), 10);
     expect_text("↑ 600 ms");
     expect_text("before: 1,000 ms ↑");
@@ -88,8 +88,8 @@ static void a_selected_handshake_shows_its_packets(void **unused)
     shown.selected = 2;
     draw_picture(114, 9);
     assert_int_equal(count_cells(1, STYLE_YOU), 10);
-    expect_count(1, "600 ms");
-    expect_count(2, "900 ms");
+    assert_text_count(1, "600 ms");
+    assert_text_count(2, "900 ms");
     draw_picture(38, 5);
     expect_text(" SYN ");
     expect_text("SYN-ACK");
@@ -109,14 +109,14 @@ static void a_dropped_packet_is_a_wait_or_is_named_as_harmless(void **unused)
             draw_picture(38, 5);
             draw_picture(114, 9);
             expect_total_of_run();
-            expect_count(1, "lost");
+            assert_text_count(1, "lost");
             shown.view = "ladder";
             draw_picture(78, 5);
             draw_picture(114, 9);
         }
     open_run("waterfall", keep_alive, "drop-next app-1 -> web-1");
     run_until(5000);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     expect_text("SYN lost, waiting to resend");
     assert_in_range(count_cells(0, STYLE_BAD), 50, 51); /* The first retransmission takes 1 s. */
 }
@@ -132,10 +132,10 @@ static void the_headers_come_from_the_response_and_the_server(void **unused)
         open_run("waterfall", keep_alive, cases[i][0]);
         shown.detail = "headers";
         run_until(2000);
-        sweep_sizes();
+        draw_picture_at_all_sizes();
         draw_picture(38, 5);
         expect_text(cases[i][1]);
-        expect_count(i == 0, "Connection: keep-alive");
+        assert_text_count(i == 0, "Connection: keep-alive");
     }
 }
 
@@ -147,10 +147,10 @@ static void the_ladder_keeps_the_whole_first_exchange(void **unused)
         char first[sizeof shown.text];
         open_run("ladder", keep_alive, protocols[i]);
         run_until(130);
-        sweep_sizes();
-        expect_count(0, "200 OK");
+        draw_picture_at_all_sizes();
+        assert_text_count(0, "200 OK");
         run_until(700);
-        sweep_sizes();
+        draw_picture_at_all_sizes();
         memcpy(first, shown.text, sizeof first);
         int64_t latency_ms = read_metric("visitor.latency_max") / (int64_t)MS_NS;
         run_until(4000);
@@ -159,9 +159,9 @@ static void the_ladder_keeps_the_whole_first_exchange(void **unused)
         for (size_t size = 0; size < sizeof sizes / sizeof *sizes; size++) {
             draw_picture(sizes[size][0], sizes[size][1]);
             expect_text(i == 3 ? "Initial" : "SYN-ACK");
-            expect_count(i == 1 || i == 2, "ServerHello");
-            expect_count(1, "GET /");
-            expect_count(1, "200 OK");
+            assert_text_count(i == 1 || i == 2, "ServerHello");
+            assert_text_count(1, "GET /");
+            assert_text_count(1, "200 OK");
             expect_text(i == 3 ? "CLOSE" : "FIN");
             expect_number("%s ms", latency_ms);
         }
@@ -181,12 +181,12 @@ static void a_pause_says_what_became_of_the_connection(void **unused)
                  REUSE "set web keepalive_timeout=2s\nset visitor think=%s", cases[i].think);
         open_run("waterfall", keep_alive, changes);
         run_until(i == 0 ? 7000 : 10000);
-        sweep_sizes();
+        draw_picture_at_all_sizes();
         assert_int_equal(read_metric("visitor.connects"), cases[i].handshakes);
         assert_int_equal(read_metric("visitor.failed"), cases[i].failed);
-        expect_count(cases[i].handshakes, "handshake");
-        expect_count(cases[i].closed, "closed by the server");
-        expect_count(cases[i].failed, "failed");
+        assert_text_count(cases[i].handshakes, "handshake");
+        assert_text_count(cases[i].closed, "closed by the server");
+        assert_text_count(cases[i].failed, "failed");
         /* Every handshake is one round trip wide, however late its request starts. */
         assert_int_equal(count_cells(4, STYLE_WARN), i == 0 ? 0 : count_cells(0, STYLE_WARN));
     }

@@ -49,24 +49,24 @@ static void disk_has_one_scale_for_every_kind_of_persistence(void **unused)
         open_run("disk", persistence, cases[i][0]);
         shown.span_ns = 50 * SECOND_NS;
         run_until(22500);
-        sweep_sizes();
+        draw_picture_at_all_sizes();
         expect_number("%s orders only in memory", read_metric("cache.at_risk_power"));
         expect_text("● = 100 orders");
         run_until(23000);
         int64_t acked = read_metric("orders.acked");
-        sweep_sizes();
+        draw_picture_at_all_sizes();
         char during[sizeof shown.text];
         memcpy(during, shown.text, sizeof during);
         run_until(30000); /* The ledger's verdict needs the restarted server. */
         int64_t lost = read_metric("orders.acked_lost");
-        sweep_sizes();
+        draw_picture_at_all_sizes();
         expect_number("%s orders lost", lost);
         memcpy(shown.text, during, sizeof during);
         expect_text("NO POWER");
         expect_text(cases[i][1]);
         expect_number("%s acknowledged", acked);
         expect_number("%s orders lost", lost);
-        expect_count(1 + (int)((lost + 50) / 100), "○");
+        assert_text_count(1 + (int)((lost + 50) / 100), "○");
         if (lost < acked)
             expect_number("%s orders", acked - lost);
     }
@@ -77,20 +77,20 @@ static void disk_shows_what_a_kill_and_a_clean_restart_keep(void **unused)
     (void)unused;
     open_run("disk", persistence, "set cache appendonly=yes\nat 5.6s kill cache");
     run_until(6000);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     expect_text("DOWN");
     expect_text("nothing lost");
     expect_number("%s orders", read_metric("orders.acked"));
 
     open_run("disk", persistence, "at 5.6s restart cache clean");
     run_until(9000);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     expect_number("%s orders lost", read_metric("orders.acked_lost"));
 
     open_run("disk", persistence, "set cache save=\"60 1\"\nat 5.6s restart cache clean");
     run_until(9000);
     draw_picture(114, 9);
-    expect_count(0, "lost");
+    assert_text_count(0, "lost");
     expect_text("dump.rdb");
 }
 
@@ -99,23 +99,23 @@ static void the_page_cache_survives_a_kill_but_not_a_power_cut(void **unused)
     (void)unused;
     open_run("page-cache", persistence, "set cache appendonly=yes appendfsync=no" POWER_CUT);
     run_until(22500);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     expect_number("%s orders at risk", read_metric("cache.at_risk_power"));
     run_until(23000);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     expect_number("%s orders lost", read_metric("orders.acked"));
 
     open_run("page-cache", persistence, "set cache appendonly=yes\nat 5.6s kill cache");
     run_until(6000);
-    sweep_sizes();
-    expect_count(0, "lost");
+    draw_picture_at_all_sizes();
+    assert_text_count(0, "lost");
     expect_number("%s orders at risk", read_metric("cache.at_risk_power"));
 
     open_run("page-cache", persistence,
              "set cache appendonly=yes\nset redis-1 fsync=1600ms\nat 6.4s kill cache\n"
              "at 7s start cache");
     run_until(12000);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     expect_number("▶│ %s lost", read_metric("orders.acked_lost"));
 
     open_run("page-cache", persistence, "");
@@ -129,11 +129,11 @@ static void a_destroyed_redis_loses_every_order(void **unused)
     (void)unused;
     open_run("sentinels", replication, DESTROY);
     run_until(14000);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     expect_text("DESTROYED");
     expect_number("%s orders lost", read_metric("orders.acked"));
     expect_number("%s failed", read_metric("orders.failed"));
-    expect_count(0, "Sentinel");
+    assert_text_count(0, "Sentinel");
 }
 
 static void a_distant_replica_lacks_the_orders_in_flight(void **unused)
@@ -143,17 +143,17 @@ static void a_distant_replica_lacks_the_orders_in_flight(void **unused)
              REPLICA "link redis-1 redis-2 latency=50ms\n" DESTROY
                      "at 15s tell replica REPLICAOF NO ONE\nat 15s set orders to=replica");
     run_until(10000);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     int64_t behind = read_metric("replica.writes_behind");
     assert_true(behind > 0);
     expect_number(" %s orders ", behind);
     expect_number("%s orders", read_metric("orders.acked") - behind);
     run_until(14000);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     expect_text("read-only");
     expect_number(" %s lost", behind);
     run_until(18000);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     int64_t lost = read_metric("orders.acked_lost");
     expect_text("new master");
     expect_text("▶╯");
@@ -167,15 +167,15 @@ static void sentinels_wait_for_their_timeout_and_then_fail_over(void **unused)
     open_run("sentinels", replication,
              REPLICA SENTINELS("master", "admin-1") "set orders via=s1,s2,s3\n" DESTROY);
     run_until(10000);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     expect_text("master responds");
     run_until(13000);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     expect_text(" of 5 s");
     draw_picture(38, 5);
     expect_text("3 Sentinels  waiting");
     run_until(20000);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     expect_text("✓ failover done");
     expect_text("▶╯");
     expect_number("%s failed", read_metric("orders.failed"));
@@ -186,19 +186,19 @@ static void the_budget_divides_the_memory_of_the_run(void **unused)
     (void)unused;
     open_run("budget", websocket, "set chat-1 ram=2GiB\nset chat heap=1536MiB\nat 3s kill chat");
     run_until(2900);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     expect_text("server memory: 2 GiB");
     expect_text("heap: 1.5 GiB");
     expect_text("Tomcat, 2 cores");
     expect_number("%s × 73 KB", read_metric("crowd.connections"));
     double free_gibibytes = 1.5 - (double)read_metric("chat.heap_live") / (1 << 30);
     expect_text(stage_print(&shown.stage, "%.2f GiB free", free_gibibytes));
-    expect_count(0, "maxConnections");
+    assert_text_count(0, "maxConnections");
     run_until(4000);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     expect_text("DOWN");
     expect_text("1,000 not connected");
-    expect_count(0, "KB");
+    assert_text_count(0, "KB");
 }
 
 static void the_budget_names_the_limit_that_is_reached(void **unused)
@@ -206,30 +206,30 @@ static void the_budget_names_the_limit_that_is_reached(void **unused)
     (void)unused;
     open_run("budget", websocket, "set chat maxConnections=600");
     run_until(3000);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     expect_text("600 of 600");
     expect_text("400 not connected");
 
     open_run("budget", websocket, "set chat maxConnections=1600");
     run_until(3000);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     expect_text("1,000 of 1,600");
 
     open_run("budget", websocket, "set chat heap=64MiB");
     run_until(5000);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     expect_text("OutOfMemoryError");
     expect_number("%s connected", read_metric("crowd.connections"));
 
     open_run("budget", websocket, "set chat external=500ms\nset crowd send=1/s");
     run_until(4000);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     draw_picture(38, 5);
     expect_text("200 of 200");
 
     open_run("budget", websocket, "set chat stack=netty\nset crowd send=1/s");
     run_until(2000);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     expect_text("Netty");
     expect_text("CPU");
 }
@@ -245,13 +245,13 @@ static void a_dead_tier_ends_the_path(void **unused)
         open_run("map", spof, cases[i].fault);
         run_until(3000);
         draw_picture(114, 9);
-        expect_count(3, "serving");
+        assert_text_count(3, "serving");
         run_until(9000);
-        sweep_sizes();
-        expect_count(1, "DOWN");
-        expect_count(1, "×");
-        expect_count(0, "serving");
-        expect_count(cases[i].idle, "idle");
+        draw_picture_at_all_sizes();
+        assert_text_count(1, "DOWN");
+        assert_text_count(1, "×");
+        assert_text_count(0, "serving");
+        assert_text_count(cases[i].idle, "idle");
         expect_number("%s failed", read_metric("users.failed"));
     }
 }
@@ -265,18 +265,18 @@ static void a_second_member_takes_over_in_every_tier(void **unused)
                                                      "at 5.5s kill lb\nat 10s kill chat-1\n"
                                                      "at 15s kill cache");
     run_until(5000);
-    sweep_sizes();
-    expect_count(4, "serving");
+    draw_picture_at_all_sizes();
+    assert_text_count(4, "serving");
     expect_text("standby");
     expect_text("3 Sentinels");
     run_until(6000);
-    sweep_sizes();
-    expect_count(0, "serving");
+    draw_picture_at_all_sizes();
+    assert_text_count(0, "serving");
     run_until(28000);
-    sweep_sizes();
-    expect_count(3, "DOWN");
-    expect_count(3, "serving");
-    expect_count(0, "×");
+    draw_picture_at_all_sizes();
+    assert_text_count(3, "DOWN");
+    assert_text_count(3, "serving");
+    assert_text_count(0, "×");
     assert_true(read_metric("users.throughput") > 0);
 }
 
@@ -285,14 +285,14 @@ static void a_promoted_replica_that_no_client_finds_is_marked(void **unused)
     (void)unused;
     open_run("checks", spof, TWO_OF_EACH SENTINELS("cache", "app-2") "at 10s kill cache");
     run_until(9000);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     expect_text("standby");
     expect_text("replica");
-    expect_count(0, "promoted");
+    assert_text_count(0, "promoted");
     run_until(25000);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     expect_text("promoted, unused");
-    expect_count(0, "serving");
+    assert_text_count(0, "serving");
     assert_int_equal(read_metric("users.throughput"), 0);
 }
 

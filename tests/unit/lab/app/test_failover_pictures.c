@@ -26,12 +26,12 @@ static void a_replica_copies_a_master_that_restarted_empty(void **unused)
     (void)unused;
     open_run("line", replication, REPLICA "at 10.5s kill master\nat 11s start master");
     run_until(10900);
-    sweep_sizes();
-    expect_count(0, "lost");
+    draw_picture_at_all_sizes();
+    assert_text_count(0, "lost");
     run_until(15000);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     assert_int_equal(read_metric("orders.acked_lost"), 2100);
-    expect_count(2, "2,100 orders lost");
+    assert_text_count(2, "2,100 orders lost");
 }
 
 static void a_replaced_master_loses_the_orders_sent_to_its_address(void **unused)
@@ -40,14 +40,14 @@ static void a_replaced_master_loses_the_orders_sent_to_its_address(void **unused
     open_run("sentinels", replication,
              REPLICA SENTINELS("master", "admin-1") "at 10.5s pause master for 8s");
     run_until(24000);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     expect_text("✓ failover done");
     expect_number("%s only here", read_metric("master.at_risk_disk"));
     run_until(42000);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     expect_text("now a replica");
     expect_number("%s orders lost", read_metric("orders.acked_lost"));
-    expect_count(0, "in flight");
+    assert_text_count(0, "in flight");
 }
 
 static void dead_sentinels_do_not_report_on_the_master(void **unused)
@@ -59,7 +59,7 @@ static void dead_sentinels_do_not_report_on_the_master(void **unused)
     run_until(6000);
     draw_picture(114, 9);
     expect_text("no monitoring");
-    expect_count(0, "master responds");
+    assert_text_count(0, "master responds");
 }
 
 static void a_single_redis_shows_its_keys_against_maxmemory(void **unused)
@@ -68,13 +68,13 @@ static void a_single_redis_shows_its_keys_against_maxmemory(void **unused)
     open_run("slots", writer,
              "machine redis-1\nadd store n1 on redis-1 maxmemory=8mb\nset orders to=n1");
     run_until(2000);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     expect_number("%s keys", read_metric("n1.keys"));
     expect_number(" %s%%", (read_metric("n1.used_memory") * 100 + (4 << 20)) / (8 << 20));
-    expect_count(0, "OOM");
-    expect_count(0, "replica");
+    assert_text_count(0, "OOM");
+    assert_text_count(0, "replica");
     run_until(15000);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     assert_true(read_metric("orders.refused") > 0);
     expect_text("OOM");
     expect_text("100%");
@@ -86,7 +86,7 @@ static void each_shard_shows_its_own_keys_at_every_width(void **unused)
     (void)unused;
     open_run("slots", writer, CLUSTER);
     run_until(15000);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     expect_text("slots 0-5460");
     expect_text("slots 5461-10922");
     expect_text("slots 10923-16383");
@@ -94,8 +94,8 @@ static void each_shard_shows_its_own_keys_at_every_width(void **unused)
         draw_picture(sizes[i][0], sizes[i][1]);
         expect_number("%s keys", read_metric("n1.keys"));
         expect_number("%s keys", read_metric("n3.keys"));
-        expect_count(3, "%");
-        expect_count(0, "OOM");
+        assert_text_count(3, "%");
+        assert_text_count(0, "OOM");
     }
 }
 
@@ -105,12 +105,12 @@ static void zones_show_a_master_that_has_no_majority(void **unused)
     open_run("zones", writer, CLUSTER "at 10s power-cut zone=a");
     run_until(9000);
     draw_picture(114, 9);
-    expect_count(0, "majority");
+    assert_text_count(0, "majority");
     expect_text("app orders");
     run_until(16000);
     draw_picture(114, 9);
     expect_text("1 of 3 masters: no majority");
-    expect_count(1, "CLUSTERDOWN");
+    assert_text_count(1, "CLUSTERDOWN");
 }
 
 int main(void)

@@ -27,12 +27,12 @@ static void a_worker_is_idle_while_others_hold_the_backlog(void **unused)
     (void)unused;
     open_run("orders", backlog, SCALE_OUT);
     run_until(1050);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     expect_text("holds 250");
-    expect_count(2, "stopped");
+    assert_text_count(2, "stopped");
     expect_number("%s waiting", read_metric("mq.ready"));
     run_until(6050);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     expect_text("1 idle");
     expect_number("holds %s", read_metric("mail-2.backlog") + 1);
     expect_number("%s delivered", read_metric("mq.unacked"));
@@ -42,9 +42,9 @@ static void a_worker_is_idle_while_others_hold_the_backlog(void **unused)
     open_run("orders", backlog,
              "set mail-1 prefetch=5\nset mail-2 prefetch=5\nset mail-3 prefetch=5" SCALE_OUT);
     run_until(6050);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     expect_text("3 busy");
-    expect_count(3, "holds 5");
+    assert_text_count(3, "holds 5");
 }
 
 static void each_consumer_group_reads_the_whole_topic(void **unused)
@@ -57,7 +57,7 @@ static void each_consumer_group_reads_the_whole_topic(void **unused)
              "add worker stats on app-1 from=k1 work=100ms auto-offset-reset=earliest",
              "");
     run_until(10000);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     expect_text("300 stored");
     expect_text("mail read 300");
     assert_in_range(read_metric("stats.done"), 1, 299);
@@ -70,19 +70,19 @@ static void the_history_shows_a_reset_timer_and_the_page(void **unused)
     open_run("resolved", monitored,
              "watch down.state\nat 15.5s restart shop after 20s\nat 45.5s kill shop");
     run_until(45000);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     expect_text("pending 20 s");
-    expect_count(0, "● page");
+    assert_text_count(0, "● page");
     run_until(100000);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     expect_text("pending 20 s");
     expect_text("pending 30 s");
-    expect_count(1, "● page");
-    expect_count(0, "current value");
+    assert_text_count(1, "● page");
+    assert_text_count(0, "current value");
     draw_picture(114, 4);
-    expect_count(0, "Prometheus");
+    assert_text_count(0, "Prometheus");
     /* Four scrapes fail in the restart and eleven in the crash, and both labels have a zero. */
-    expect_count(4 + 11 + 2, "0");
+    assert_text_count(4 + 11 + 2, "0");
 }
 
 static void several_alerts_are_listed_with_the_firing_one_first(void **unused)
@@ -90,7 +90,7 @@ static void several_alerts_are_listed_with_the_firing_one_first(void **unused)
     (void)unused;
     open_run("resolved", monitored, "alert always \"shop.requests >= 0\"");
     run_until(20000);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     assert_non_null(strstr(shown.text, "always firing"));
     assert_non_null(strstr(strstr(shown.text, "always firing"), "down inactive"));
 }
@@ -110,7 +110,7 @@ static void each_query_of_a_request_is_a_dot(void **unused)
     (void)unused;
     open_run("code", board, "");
     run_until(3900);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     expect_text("101 round trips");
     expect_text("100 × 1.1 ms");
     assert_int_equal(count_amber_dots(), 100);
@@ -121,7 +121,7 @@ static void each_query_of_a_request_is_a_dot(void **unused)
 
     open_run("code", board, "edit list replace 2 \"select members page\"");
     run_until(3900);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     expect_text("2 round trips");
 }
 
@@ -132,7 +132,7 @@ static void a_route_that_writes_keeps_its_listing(void **unused)
     run_until(3900);
     draw_picture(114, 9);
     expect_text("update members");
-    expect_count(0, "round trip");
+    assert_text_count(0, "round trip");
 }
 
 int main(void)

@@ -7,12 +7,12 @@
 
 static const struct experiment_plan *get_plan(const struct lab *lab)
 {
-    return &explore_of(&lab->model)->position.plan;
+    return &explore_get_state(&lab->model)->position.plan;
 }
 
 static uint64_t get_clock_ns(const struct lab *lab)
 {
-    return playback_get_clock_ns(&explore_of(&lab->model)->playback);
+    return playback_get_clock_ns(&explore_get_state(&lab->model)->playback);
 }
 
 static void press_and_wait(struct lab *lab, enum key_code code)
@@ -130,7 +130,7 @@ static void the_first_tour_compares_three_kinds_of_persistence_in_three_keys(voi
     assert_hides(lab, "Snapshot every");
     press(lab, KEY_CODE_ENTER);
     assert_int_equal(flow_of(&lab->model)->step, STEP_PREDICT);
-    assert_null(explore_of(&lab->model)->experiment);
+    assert_null(explore_get_state(&lab->model)->experiment);
     close_lab(lab);
 }
 
@@ -249,7 +249,7 @@ static void a_bad_link_says_why_and_never_opens_a_file(void **state)
         assert_false(open_link(lab, cases[i][0]));
         if (!strstr(lab->model.message, cases[i][1]))
             fail_msg("%s: %s", cases[i][0], lab->model.message);
-        assert_null(explore_of(&lab->model)->experiment);
+        assert_null(explore_get_state(&lab->model)->experiment);
     }
     close_lab(lab);
 }
@@ -263,7 +263,8 @@ static void the_sandbox_opens_the_same_run_and_leads_back(void **state)
     press(lab, KEY_CODE_ENTER);
     press_and_wait(lab, KEY_CODE_DOWN);
     const struct experiment_plan plan = *get_plan(lab);
-    int64_t expected = explore_get_selected_row(explore_of(&lab->model))->result.figures[0].number;
+    int64_t expected =
+        explore_get_selected_row(explore_get_state(&lab->model))->result.figures[0].number;
     uint64_t clock_ns = get_clock_ns(lab);
     type(lab, "s");
     page_wait(lab, SECOND_NS);
@@ -273,7 +274,7 @@ static void the_sandbox_opens_the_same_run_and_leads_back(void **state)
     assert_true(expected > 0);
     assert_int_equal(lost.number, expected);
     press_and_wait(lab, KEY_CODE_ESCAPE);
-    assert_true(plan_equals(explore_of(&lab->model)->experiment, &plan, get_plan(lab)));
+    assert_true(plan_equals(explore_get_state(&lab->model)->experiment, &plan, get_plan(lab)));
     assert_shows(lab, "● RDB");
     close_lab(lab);
 }

@@ -10,7 +10,7 @@ static struct lab *run_experiment_with_change_and_fault(const char *name, const 
     struct explore_request request = {
         .name = name, .is_trusted = true, .words = words, .word_count = !!change + !!fault};
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
-    assert_true(explore_request_open(&lab->model, &request));
+    assert_true(explore_open_from_request(&lab->model, &request));
     wait_for_result(lab);
     return lab;
 }

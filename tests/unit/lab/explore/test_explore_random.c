@@ -56,7 +56,7 @@ static void append_expect(struct text *script, const struct explore_row *row, in
 {
     static const char *const metrics[] = {"orders.lost", "orders.acked.since",
                                           "orders.latency_p99"};
-    if (set_has(row->result.known, probe))
+    if (bitset_contains(row->result.known, probe))
         text_printf(script, "expect %s == %lld%s\n", metrics[probe],
                     (long long)row->result.figures[probe].number, probe == P99 ? "ns" : "");
     else
@@ -81,7 +81,7 @@ static uint32_t append_faults(struct text *script, const struct explore_row *row
             text_add(script, "kill replica\n");
             has_replica = false;
         } else {
-            skipped |= set_of_one(i);
+            skipped |= bitset_make_single(i);
         }
     }
     append_run_until(script, &now_ns, (plan->fault_count ? now_ns : WARM_UP_NS) + SETTLE_NS);
@@ -128,7 +128,7 @@ static void assert_row_equals_plain_run(const struct explore_row *row)
 
 static void assert_row_is_on_screen(struct lab *lab, const struct explore_row *row, int value)
 {
-    const struct explore *explore = explore_of(&lab->model);
+    const struct explore *explore = explore_get_state(&lab->model);
     char figure[64] = "", line[1024] = "";
     const struct spot spot = {SPOT_ITEM, EXPLORE_FIRST_VALUE + value};
     explore_append_figure(&TEXT(figure), explore->experiment, row, LOST, LANGUAGE_EN);
@@ -153,7 +153,7 @@ static void assert_picture_equals_row(const struct explore *explore)
 
 static void assert_screen_matches_plain_runs(struct lab *lab)
 {
-    const struct explore *explore = explore_of(&lab->model);
+    const struct explore *explore = explore_get_state(&lab->model);
     const struct explore_position *position = &explore->position;
     int values[EXPERIMENT_VALUES], count = explore_list_values(explore, values);
     page_assert_nothing_cut(lab);
@@ -190,7 +190,7 @@ static void perform_random_action(struct lab *lab, struct dice *dice)
     static const enum key_code codes[] = {KEY_CODE_ENTER, KEY_CODE_DOWN,  KEY_CODE_DOWN,
                                           KEY_CODE_UP,    KEY_CODE_RIGHT, KEY_CODE_LEFT};
     static const char *const letters[] = {"p", "p", "x", "x", " ", "R"};
-    const struct explore *explore = explore_of(&lab->model);
+    const struct explore *explore = explore_get_state(&lab->model);
     uint32_t kind = draw(dice, 10);
     seen.interrupted_rows += explore_rows_are_busy(&explore->rows);
     if (kind < 5) {

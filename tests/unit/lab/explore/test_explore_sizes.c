@@ -41,7 +41,7 @@ static void assert_texts_are_whole(struct lab *lab)
 {
     struct explore_caption caption;
     char text[EXPLORE_TEXT_BYTES] = "";
-    explore_make_caption(&caption, explore_of(&lab->model), true, lab->model.language);
+    explore_make_caption(&caption, explore_get_state(&lab->model), true, lab->model.language);
     const char *last = caption.detail[0] ? caption.detail : caption.headline;
     lesson_plain(&TEXT(text), last, last + strlen(last));
     assert_shows(lab, strrchr(text, ' ') ? strrchr(text, ' ') + 1 : text);
@@ -71,7 +71,7 @@ static void assert_screen_fits_all_sizes(struct lab *lab)
         assert_screen_fits_size(lab, 80 + (int)draw(&dice, 130), 23 + (int)draw(&dice, 40));
         assert_screen_fits_size(lab, 120, 40);
         most_words = ui_max(most_words, count_words(lab));
-        int max_words = MAX_WORDS + (explore_of(&lab->model)->stepper ? CODE_WORDS : 0);
+        int max_words = MAX_WORDS + (explore_get_state(&lab->model)->stepper ? CODE_WORDS : 0);
         assert_or_print_screen(lab, count_words(lab) <= max_words,
                                "The screen has too many words.");
     }
@@ -94,8 +94,8 @@ static void every_stop_of_every_tour_fits(void **state)
         struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
         int stops = 0;
         page_open_lesson(lab, number);
-        for (; explore_is_shown(&lab->model); go_on_in_tour(lab)) {
-            stops = explore_of(&lab->model)->position.stop + 1;
+        for (; explore_is_shown(&lab->model); advance_tour(lab)) {
+            stops = explore_get_state(&lab->model)->position.stop + 1;
             assert_screen_fits_during_and_after_run(lab);
         }
         assert_in_range(stops, 2, EXPERIMENT_STOPS);
@@ -108,7 +108,7 @@ static void every_stop_of_every_tour_fits(void **state)
 /* The main button leads through the first fault, and then through the values of every setting. */
 static void check_screens_behind_main_button(struct lab *lab)
 {
-    const struct explore *explore = explore_of(&lab->model);
+    const struct explore *explore = explore_get_state(&lab->model);
     assert_screen_fits_during_and_after_run(lab);
     for (bool is_last = false; !is_last;) {
         struct explore_step step = explore_get_next_step(explore);
@@ -126,7 +126,7 @@ static void check_screens_behind_main_button(struct lab *lab)
 /* The main button plays each row's unsafe order, and then goes through the rows and settings. */
 static void check_stepper_screens(struct lab *lab)
 {
-    const struct explore *explore = explore_of(&lab->model);
+    const struct explore *explore = explore_get_state(&lab->model);
     for (bool is_last = false; !is_last; press(lab, KEY_CODE_ENTER)) {
         assert_screen_fits_during_and_after_run(lab);
         const struct stepper_step step = stepper_get_next_step(explore);
@@ -145,7 +145,7 @@ static void every_screen_behind_the_main_button_fits(void **state)
         if (!is_lesson_tested(number) || !lesson_has_experiment(lesson))
             continue;
         struct lab *lab = open_experiment(lesson->id, LANGUAGE_EN, 120, 40);
-        const struct explore *explore = explore_of(&lab->model);
+        const struct explore *explore = explore_get_state(&lab->model);
         /* Lessons that share an experiment show the same screens outside their tours. */
         if (explore->stepper)
             check_stepper_screens(lab);

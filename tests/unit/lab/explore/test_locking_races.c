@@ -24,7 +24,7 @@ static void assert_order_counts_of_rows(const char *name, const struct expected_
                                         size_t count)
 {
     struct lab *lab = open_experiment(name, LANGUAGE_EN, 120, 40);
-    const struct experiment *experiment = explore_of(&lab->model)->experiment;
+    const struct experiment *experiment = explore_get_state(&lab->model)->experiment;
     for (const struct expected_row *row = rows; row < rows + count; row++) {
         struct race_version version = {.plan = experiment->defaults, .actions = UINT32_MAX};
         struct race_file *file = calloc(1, sizeof *file);

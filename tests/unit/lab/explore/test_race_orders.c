@@ -205,7 +205,7 @@ static void each_mistake_has_its_line_and_its_cause(void **state)
         char text[2048] = "", path[] = TEMPORARY_PATH;
         text_printf(&TEXT(text), RACE_WORLD("mysql") "route a " READ_THEN_WRITE "%s", cases[i][0]);
         write_temporary_file(path, text);
-        assert_false(explore_request_open(
+        assert_false(explore_open_from_request(
             &lab->model, &(struct explore_request){.name = path, .is_trusted = true}));
         assert_int_equal(unlink(path), 0);
         if (!strstr(lab->model.message, cases[i][1]))

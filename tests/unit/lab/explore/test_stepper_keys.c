@@ -14,13 +14,13 @@
 
 static const struct race_run *get_run(const struct lab *lab)
 {
-    return &explore_of(&lab->model)->stepper->run;
+    return &explore_get_state(&lab->model)->stepper->run;
 }
 
 static const struct order_counts *wait_for_counts(struct lab *lab, int row)
 {
     wait_for_result(lab);
-    return &stepper_find_row(explore_of(&lab->model), row)->counts;
+    return &stepper_find_row(explore_get_state(&lab->model), row)->counts;
 }
 
 static void a_line_that_waits_says_so_and_undo_takes_back_one_move(void **state)
@@ -48,7 +48,7 @@ static void a_line_that_waits_says_so_and_undo_takes_back_one_move(void **state)
 static void the_challenge_hides_the_table_and_gives_its_hint_before_the_solution(void **state)
 {
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
-    const struct explore *explore = explore_of(&lab->model);
+    const struct explore *explore = explore_get_state(&lab->model);
     (void)state;
     page_open_lesson(lab, 19);
     while (!stepper_has_challenge(explore)) {
@@ -72,7 +72,7 @@ static void the_challenge_hides_the_table_and_gives_its_hint_before_the_solution
 static void an_edit_becomes_a_row_that_the_search_judges(void **state)
 {
     struct lab *lab = open_experiment_text(TWO_VERSIONS, 120, 40);
-    const struct explore *explore = explore_of(&lab->model);
+    const struct explore *explore = explore_get_state(&lab->model);
     (void)state;
     press(lab, KEY_CODE_DOWN);
     assert_int_equal(wait_for_counts(lab, 1)->broken, 0);
@@ -127,12 +127,12 @@ static void a_phone_has_a_large_target_for_each_move_and_row(void **state)
             tap(lab, spot_key(*key));
         assert_string_equal(get_run(lab)->order, "a");
         tap(lab, (struct spot){SPOT_ITEM, EXPLORE_FIRST_VALUE + 1});
-        assert_int_equal(stepper_get_selected_row(explore_of(&lab->model)), 1);
+        assert_int_equal(stepper_get_selected_row(explore_get_state(&lab->model)), 1);
         tap(lab, spot_key("M"));
         tap(lab, spot_key("e"));
         tap(lab, spot_key("Down"));
         tap(lab, spot_key("Esc"));
-        assert_false(explore_of(&lab->model)->stepper->is_editing);
+        assert_false(explore_get_state(&lab->model)->stepper->is_editing);
         close_lab(lab);
     }
 }

@@ -79,7 +79,7 @@ static unsigned find_all_orders(const struct race_file *file, struct found_order
 
 static void press_move(struct lab *lab, char letter)
 {
-    if (race_get_side(letter) == RACE_NO_SIDE)
+    if (race_get_request_index(letter) == RACE_NO_SIDE)
         type(lab, (const char[]){letter, 0});
     else
         press(lab, letter == 'a' ? KEY_CODE_LEFT : KEY_CODE_RIGHT);
@@ -87,7 +87,7 @@ static void press_move(struct lab *lab, char letter)
 
 static void assert_same_result(struct lab *lab, const struct found_order *found)
 {
-    const struct race_run *run = &explore_of(&lab->model)->stepper->run;
+    const struct race_run *run = &explore_get_state(&lab->model)->stepper->run;
     assert_string_equal(run->order, found->order);
     assert_int_equal(run->outcome, found->outcome);
     assert_int_equal(race_hash_order(run), found->signature);
@@ -97,7 +97,7 @@ static void assert_same_result(struct lab *lab, const struct found_order *found)
 static void play_random_order_with_keys(struct lab *lab, struct dice *dice,
                                         const struct found_order *found, unsigned count)
 {
-    const struct race_run *run = &explore_of(&lab->model)->stepper->run;
+    const struct race_run *run = &explore_get_state(&lab->model)->stepper->run;
     unsigned index = 0;
     for (type(lab, "R"); run->outcome == ORDER_UNFINISHED;)
         if (draw(dice, 8) == 0 && run->move_count)
@@ -120,7 +120,8 @@ static void assert_table_counts(struct lab *lab, const struct found_order *found
         totals[found[i].outcome] += first == i;
     }
     wait_for_result(lab);
-    const struct order_counts *counts = &stepper_find_row(explore_of(&lab->model), 0)->counts;
+    const struct order_counts *counts =
+        &stepper_find_row(explore_get_state(&lab->model), 0)->counts;
     assert_int_equal(counts->broken, totals[ORDER_BROKEN]);
     assert_int_equal(counts->deadlocks, totals[ORDER_DEADLOCK]);
     assert_int_equal(counts->orders,

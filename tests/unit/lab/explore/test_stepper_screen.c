@@ -40,7 +40,7 @@ static void a_phone_has_a_button_for_a_crash(void **state)
     wait_for_result(lab);
     page_click_on(lab, "Run A's line");
     page_click_on(lab, "Crash A");
-    assert_string_equal(explore_of(&lab->model)->stepper->run.order, "ax");
+    assert_string_equal(explore_get_state(&lab->model)->stepper->run.order, "ax");
     close_lab(lab);
 }
 

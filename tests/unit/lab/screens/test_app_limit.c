@@ -376,11 +376,11 @@ static void only_connection_limits_are_lifted_and_none_is_lowered(void **state)
                                             {"lb", "maxconn", "800000", "200000"},
                                             {"web", "nofile", "4096", "1024"}}};
     (void)state;
-    assert_true(lift_connection_limits(&changes));
+    assert_true(raise_connection_limits(&changes));
     const char *const values[] = {"400", "400", "800000", "1048576"};
     for (uint32_t i = 0; i < changes.count; i++)
         assert_string_equal(changes.list[i].value, values[i]);
-    assert_false(lift_connection_limits(&changes));
+    assert_false(raise_connection_limits(&changes));
 }
 
 /* One slice for every quarter of a second is a very slow machine. */

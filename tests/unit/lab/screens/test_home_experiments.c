@@ -13,19 +13,19 @@ static const char *const names[EXPERIMENTS] = {"persistence", "replication", "ke
 
 static const char *get_title(struct lab *lab, int index)
 {
-    return home_experiments_of(&lab->model)->items[index]->title.in[lab->model.language];
+    return home_get_experiments(&lab->model)->items[index]->title.in[lab->model.language];
 }
 
 static const struct explore *get_preview(struct lab *lab)
 {
     assert_non_null(preview_of(&lab->model)->model);
-    return explore_of(preview_of(&lab->model)->model);
+    return explore_get_state(preview_of(&lab->model)->model);
 }
 
 static void assert_experiment_is_open_without_lesson(struct lab *lab, const char *name)
 {
     assert_string_equal(lab->model.screen->name, "experiment");
-    assert_string_equal(explore_of(&lab->model)->experiment->name, name);
+    assert_string_equal(explore_get_state(&lab->model)->experiment->name, name);
     assert_null(flow_of(&lab->model)->lesson);
     assert_null(preview_of(&lab->model)->model);
 }
@@ -44,7 +44,7 @@ static void one_enter_cuts_the_power_on_a_first_start(void **state)
         assert_shows(lab, tr(language, "Redis memory", "Redis 메모리"));
         press(lab, KEY_CODE_ENTER);
         assert_int_equal(flow_of(&lab->model)->lesson->number, 1);
-        assert_int_equal(explore_of(&lab->model)->position.stop, 1);
+        assert_int_equal(explore_get_state(&lab->model)->position.stop, 1);
         page_wait(lab, 10 * SECOND_NS);
         assert_shows(lab,
                      tr(language, "all 8,520 acknowledged orders are lost", "8,520건이 모두 유실"));
@@ -61,8 +61,8 @@ static void any_progress_ends_the_first_start(void **state)
         (is_done ? home->done : home->begun)[lesson_numbered(lab, 19)] = true;
         assert_hides(lab, "Cut the power");
         page_click_on(lab, "Start the lesson");
-        assert_int_equal(explore_of(&lab->model)->position.stop, 0);
-        assert_int_equal(explore_of(&lab->model)->position.plan.fault_count, 0);
+        assert_int_equal(explore_get_state(&lab->model)->position.stop, 0);
+        assert_int_equal(explore_get_state(&lab->model)->position.plan.fault_count, 0);
         close_lab(lab);
     }
 }
@@ -92,7 +92,7 @@ static void each_experiment_runs_in_the_card_at_every_size(void **state)
         page_wait(lab, 4 * FRAME_NS);
         assert_true(playback_get_clock_ns(&get_preview(lab)->playback) > clock_ns);
         assert_string_equal(get_preview(lab)->experiment->name, names[i % EXPERIMENTS]);
-        assert_null(explore_of(&lab->model)->experiment);
+        assert_null(explore_get_state(&lab->model)->experiment);
         for (size_t k = 0; k < LANGUAGES * sizeof sizes / sizeof *sizes; k++) {
             page_resize(lab, sizes[k / LANGUAGES][0], sizes[k / LANGUAGES][1]);
             page_assert_nothing_cut(lab);
@@ -114,7 +114,7 @@ static void the_experiments_and_the_first_lesson_need_no_scrolling(void **state)
     for (int i = 0; i < 2 * LANGUAGES; i++) {
         struct lab *lab = page_open((enum language)(i % LANGUAGES), 80, 23 + i / LANGUAGES);
         const struct lesson *first = home_of(&lab->model)->lessons[0];
-        assert_int_equal(home_experiments_of(&lab->model)->count, EXPERIMENTS);
+        assert_int_equal(home_get_experiments(&lab->model)->count, EXPERIMENTS);
         int end = page_find(lab, first->text[lab->model.language].title).row;
         for (int k = 0; k < EXPERIMENTS; k++)
             assert_int_equal(page_find(lab, get_title(lab, k)).row, end - 1 - EXPERIMENTS + k);

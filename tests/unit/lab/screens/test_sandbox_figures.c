@@ -39,7 +39,7 @@ static struct lab *open_script(const char *script)
 static int collect_fault_results(struct lab *lab, struct fault_result results[2])
 {
     const struct model *model = &lab->model;
-    return fault_results_take(results, &model->look, 0, model->news, model->news_count);
+    return compute_latest_fault_results(results, &model->look, 0, model->news, model->news_count);
 }
 
 static void each_fault_has_its_own_result(void **state)
@@ -155,11 +155,11 @@ static bool find_label(const struct metric_name *metric, enum language language)
     for (unsigned kind = KIND_WORLD; kind < KIND_COUNT; kind++) {
         look.parts[0].kind = (uint16_t)kind;
         if (catalog[kind] && metric_find(catalog[kind], metric->name) >= 0)
-            return metric_label_add(&TEXT(label), &look, metric, language);
+            return append_metric_label(&TEXT(label), &look, metric, language);
     }
     /* No kind has it, so it is an outcome that a route returns, and a route is no part. */
     look.parts[0].name[0] = 0;
-    return metric_label_add(&TEXT(label), &look, metric, language);
+    return append_metric_label(&TEXT(label), &look, metric, language);
 }
 
 static void every_built_in_watch_has_a_label(void **state)

@@ -71,14 +71,14 @@ static void spof_marks_follow_an_edit_but_not_a_fault(void **state)
     run_command(lab, "set users rate=20/s");
     type(lab, "!");
     assert_true(lab->model.drive.playing);
-    assert_false(spof_marks_include(&lab->model, "lb"));
+    assert_false(spof_marks_include_component(&lab->model, "lb"));
     finish_background_work(lab);
     assert_shows(lab, "(SPOF): lb");
     assert_shows(lab, "│  SPOF");
     run_command(lab, "kill web-2");
-    assert_false(spof_marks_include(&lab->model, "web-1"));
+    assert_false(spof_marks_include_component(&lab->model, "web-1"));
     run_command(lab, "set lb to=web-1");
-    assert_true(spof_marks_include(&lab->model, "web-1"));
+    assert_true(spof_marks_include_component(&lab->model, "web-1"));
     type(lab, "!");
     assert_hides(lab, "(SPOF)");
     close_lab(lab);
@@ -90,7 +90,7 @@ static void an_experiment_keeps_its_picture_until_a_component_is_added(void **st
     struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
     lab->model.slices = true;
     assert_true(
-        explore_request_open(&lab->model, &(struct explore_request){.name = "persistence"}));
+        explore_open_from_request(&lab->model, &(struct explore_request){.name = "persistence"}));
     finish_background_work(lab);
     type(lab, "s");
     finish_background_work(lab);

@@ -146,7 +146,7 @@ static void an_isolation_anomaly_leads_to_its_experiment(void **state)
     struct lab *lab = open_lab(LANGUAGE_EN);
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         assert_true(search(&lab->model, cases[i][0], &found));
-        const struct home_experiments *experiments = home_experiments_of(&lab->model);
+        const struct home_experiments *experiments = home_get_experiments(&lab->model);
         assert_int_equal(found.rows[0].kind, FOUND_EXPERIMENT);
         assert_string_equal(experiments->items[found.rows[0].experiment]->name, cases[i][1]);
         assert_true(found.rows[0].experiment >= experiments->count); /* Home does not show it. */

@@ -32,7 +32,7 @@ static unsigned narrow_gap(struct gap *gap, uint64_t capacity, uint64_t estimate
     failed.estimate = estimate;
     *gap = (struct gap){0};
     for (uint64_t load; (load = gap_choose_load(gap, 8000, 64511)); runs++)
-        gap_record(gap, load, load <= capacity ? &passed : &failed);
+        gap_record_verdict(gap, load, load <= capacity ? &passed : &failed);
     return runs;
 }
 

@@ -59,7 +59,7 @@ static void a_typed_line_and_an_argument_name_it_too(void **state)
     assert_int_equal(error.column, 8);
     session_close(session);
     error_set(&error, ERROR_NO_COMMAND, 0, "run\u200E");
-    assert_true(pasted_explain_arguments(&error));
+    assert_true(diagnose_paste_error_in_arguments(&error));
     assert_string_equal(error.arguments[0], "U+200E");
 }
 

@@ -34,10 +34,10 @@ static void redis_loses_what_its_files_lack(void **state)
         snprintf(line, sizeof line, "add store db on a save= %s;" ORDERS("to=db op=set"),
                  cases[i].settings);
         struct world *world = open_loss_world(line);
-        const int64_t saved = write_for_ms(world, 1000);
+        const int64_t saved = run_write_load_for_ms(world, 1000);
         plain_say(world, "tell db BGSAVE");
         run_more_ms(world, 500);
-        const int64_t all = write_for_ms(world, 2000);
+        const int64_t all = run_write_load_for_ms(world, 2000);
         const int64_t kept = (int64_t[]){0, saved, all}[cases[i].survivors];
         assert_true(saved > 0 && all > saved);
         run_commands(world, cases[i].fault);
@@ -55,10 +55,10 @@ static void the_report_names_the_causes_before_the_restart(void **state)
 {
     (void)state;
     struct world *world = open_loss_world("add store db on a save=;" ORDERS("to=db op=set"));
-    const int64_t saved = write_for_ms(world, 1000);
+    const int64_t saved = run_write_load_for_ms(world, 1000);
     plain_say(world, "tell db BGSAVE");
     run_more_ms(world, 500);
-    const int64_t all = write_for_ms(world, 2000);
+    const int64_t all = run_write_load_for_ms(world, 2000);
     plain_say(world, "power-cut a");
     assert_report_row(world, all - saved, "acknowledged, then lost");
     assert_report_row(world, saved, "acknowledged, store unavailable");
@@ -77,20 +77,20 @@ static void a_single_write_is_lost_at_the_fault_that_took_it(void **state)
     (void)state;
     struct ledger_life life;
     struct world *world = open_loss_world("add store db on a save=;" ORDERS("to=db op=set"));
-    write_for_ms(world, 1000);
+    run_write_load_for_ms(world, 1000);
     plain_say(world, "tell db BGSAVE");
     run_more_ms(world, 500);
-    const uint64_t last = (uint64_t)write_for_ms(world, 1000);
+    const uint64_t last = (uint64_t)run_write_load_for_ms(world, 1000);
     const uint64_t cut_ns = world->now_ns;
     plain_say(world, "power-cut a");
     run_more_ms(world, 1000);
-    assert_true(ledger_of_now(world, 1, &life) && !life.lost);
+    assert_true(ledger_get_current_write_state(world, 1, &life) && !life.lost);
     plain_say(world, "destroy a");
     run_more_ms(world, 1000);
-    assert_true(ledger_of_now(world, 1, &life) && life.lost);
+    assert_true(ledger_get_current_write_state(world, 1, &life) && life.lost);
     assert_int_equal(life.cause, LOST_DISK);
     assert_int_equal(life.lost_at_ns, cut_ns + SECOND_NS);
-    assert_true(ledger_of_now(world, last, &life) && life.lost);
+    assert_true(ledger_get_current_write_state(world, last, &life) && life.lost);
     assert_int_equal(life.cause, LOST_POWER);
     assert_int_equal(life.lost_at_ns, cut_ns);
     plain_close(world);
@@ -102,7 +102,7 @@ static void a_removed_store_loses_everything(void **state)
     struct world *world =
         open_loss_world("add store db on a appendonly=yes; add store other on b;" ORDERS("to=db"));
     plain_say(world, "set orders op=set");
-    const int64_t all = write_for_ms(world, 1000);
+    const int64_t all = run_write_load_for_ms(world, 1000);
     run_commands(world, "set orders to=other; remove db");
     assert_true(all > 0);
     assert_loss(world, all, 0);
@@ -114,10 +114,10 @@ static int64_t open_lagging_replica(struct world **world, const char *stores, in
 {
     *world = open_loss_world(stores);
     run_more_ms(*world, 8000);
-    *replicated = write_for_ms(*world, 1000);
+    *replicated = run_write_load_for_ms(*world, 1000);
     run_more_ms(*world, 2000);
     plain_say(*world, "cut a b");
-    const int64_t all = write_for_ms(*world, 2000);
+    const int64_t all = run_write_load_for_ms(*world, 2000);
     assert_true(*replicated > 0 && all > *replicated);
     return all;
 }
@@ -150,10 +150,10 @@ static void a_stopped_replica_without_files_keeps_only_its_first_sync(void **sta
 {
     (void)state;
     struct world *world = open_loss_world("add store db on a save=;" ORDERS("to=db op=set"));
-    const int64_t synced = write_for_ms(world, 1000);
+    const int64_t synced = run_write_load_for_ms(world, 1000);
     plain_say(world, "add store copy on b save= replicaof=db");
     run_more_ms(world, 8000);
-    const int64_t all = write_for_ms(world, 1000);
+    const int64_t all = run_write_load_for_ms(world, 1000);
     plain_say(world, "destroy a");
     assert_loss(world, 0, all);
     plain_say(world, "kill copy");
@@ -169,9 +169,9 @@ static void a_paused_replica_keeps_what_its_socket_has_received(void **state)
     struct world *world = open_loss_world(REDIS_PAIR);
     run_more_ms(world, 8000);
     plain_say(world, "pause copy");
-    const int64_t received = write_for_ms(world, 1000);
+    const int64_t received = run_write_load_for_ms(world, 1000);
     plain_say(world, "cut a b");
-    const int64_t all = write_for_ms(world, 1000);
+    const int64_t all = run_write_load_for_ms(world, 1000);
     plain_say(world, "destroy a");
     same(world, "copy.keys", 0);
     assert_loss(world, all - received, received);
@@ -195,7 +195,7 @@ static void a_sentinel_failover_confirms_the_loss(void **state)
     plain_say(world, "destroy a");
     assert_loss(world, all - replicated, replicated);
     run_more_ms(world, 20000);
-    write_for_ms(world, 3000);
+    run_write_load_for_ms(world, 3000);
     assert_loss_after(world, "", all - replicated);
     plain_close(world);
 }
@@ -208,13 +208,13 @@ static void a_cluster_loses_only_the_shard_without_a_node(void **state)
         "add store n3 on c save= cluster-enabled=yes; cluster create n1,n2,n3;" ORDERS(
             "via=n1,n2,n3 op=set"));
     run_more_ms(world, 8000);
-    const int64_t all = write_for_ms(world, 3000);
+    const int64_t all = run_write_load_for_ms(world, 3000);
     const int64_t shard = plain_metric(world, "n2.keys");
     assert_in_range(shard, 1, all / 2);
     plain_say(world, "destroy b");
     assert_loss(world, shard, 0);
-    assert_int_equal(ledger_loss_of_store(world, component_find(world, "n2")).lost, shard);
-    assert_int_equal(ledger_loss_of_store(world, component_find(world, "n1")).lost, 0);
+    assert_int_equal(ledger_compute_store_loss(world, component_find(world, "n2")).lost, shard);
+    assert_int_equal(ledger_compute_store_loss(world, component_find(world, "n1")).lost, 0);
     plain_close(world);
 }
 
@@ -228,10 +228,10 @@ static void writes_through_a_server_count_for_both_but_once_in_the_world(void **
         struct world *world = open_loss_world("add store db on a save=");
         run_commands(world, servers[i]);
         run_more_ms(world, 1000);
-        const int64_t saved = write_for_ms(world, 1000);
+        const int64_t saved = run_write_load_for_ms(world, 1000);
         plain_say(world, "tell db BGSAVE");
         run_more_ms(world, 500);
-        const int64_t all = write_for_ms(world, 1000);
+        const int64_t all = run_write_load_for_ms(world, 1000);
         assert_true(saved > 0 && all > saved);
         plain_say(world, "power-cut a");
         assert_loss(world, all - saved, saved);
@@ -253,7 +253,7 @@ static void a_database_loses_its_commits_only_with_its_disk(void **state)
         char line[200];
         snprintf(line, sizeof line, "add %s db on a;" ORDERS("to=db op=insert"), databases[i]);
         struct world *world = open_loss_world(line);
-        const int64_t all = write_for_ms(world, 1000);
+        const int64_t all = run_write_load_for_ms(world, 1000);
         assert_true(all > 0);
         plain_say(world, "kill db");
         assert_loss(world, 0, all);
@@ -297,10 +297,10 @@ static void a_dump_on_another_host_keeps_its_writes(void **state)
         char line[200];
         snprintf(line, sizeof line, "add %s db on a;" ORDERS("to=db op=insert"), databases[i]);
         struct world *world = open_loss_world(line);
-        const int64_t dumped = write_for_ms(world, 1000);
+        const int64_t dumped = run_write_load_for_ms(world, 1000);
         plain_say(world, "dump db to=c");
         run_more_ms(world, 40000);
-        const int64_t all = write_for_ms(world, 1000);
+        const int64_t all = run_write_load_for_ms(world, 1000);
         plain_say(world, "dump db");
         run_more_ms(world, 40000);
         plain_say(world, "destroy a");
@@ -323,13 +323,13 @@ static void archived_wal_extends_a_base_backup(void **state)
     struct world *world = open_loss_world(
         "add postgres db on a archive_mode=on archive_to=c archive_timeout=5s;" ORDERS(
             "to=db op=insert"));
-    write_for_ms(world, 1000);
+    run_write_load_for_ms(world, 1000);
     plain_say(world, "base-backup db to=c");
     run_more_ms(world, 20000);
-    const int64_t archived = write_for_ms(world, 1000);
+    const int64_t archived = run_write_load_for_ms(world, 1000);
     run_more_ms(world, 20000);
     plain_say(world, "cut a c");
-    const int64_t all = write_for_ms(world, 1000);
+    const int64_t all = run_write_load_for_ms(world, 1000);
     plain_say(world, "destroy a");
     assert_loss(world, all - archived, archived);
     assert_loss_after(world, "heal a c; power-on a; restore db from=archive", all - archived);
@@ -343,9 +343,9 @@ static void a_durable_queue_loses_its_messages_only_with_its_disk(void **state)
     (void)state;
     struct world *world = open_loss_world(
         "add rabbitmq db on a durable=yes;" ORDERS("to=db op=publish persistent=yes confirms=yes"));
-    const int64_t persistent = write_for_ms(world, 1000);
+    const int64_t persistent = run_write_load_for_ms(world, 1000);
     plain_say(world, "set orders persistent=no");
-    const int64_t all = write_for_ms(world, 1000);
+    const int64_t all = run_write_load_for_ms(world, 1000);
     assert_true(persistent > 0 && all > persistent);
     plain_say(world, "kill db");
     assert_loss(world, all - persistent, persistent);
@@ -369,10 +369,10 @@ static void processed_messages_are_not_lost_with_the_broker(void **state)
         struct world *world = open_loss_world(brokers[i]);
         plain_say(world, "add worker mail on b from=db work=1ms");
         run_more_ms(world, 10000);
-        const int64_t processed = write_for_ms(world, 1000);
+        const int64_t processed = run_write_load_for_ms(world, 1000);
         run_more_ms(world, 1000);
         plain_say(world, "kill mail");
-        const int64_t all = write_for_ms(world, 1000);
+        const int64_t all = run_write_load_for_ms(world, 1000);
         assert_true(processed > 0 && all > processed);
         plain_say(world, "destroy a");
         assert_loss(world, all - processed, 0);
@@ -391,11 +391,11 @@ static void replicated_messages_survive_until_the_last_disk(void **state)
     for (size_t i = 0; i < sizeof clusters / sizeof *clusters; i++) {
         struct world *world = open_loss_world(clusters[i]);
         run_more_ms(world, 10000);
-        const int64_t everywhere = write_for_ms(world, 1000);
+        const int64_t everywhere = run_write_load_for_ms(world, 1000);
         run_more_ms(world, 40000);
         plain_say(world, "power-cut c");
         run_more_ms(world, 60000);
-        const int64_t all = write_for_ms(world, 1000);
+        const int64_t all = run_write_load_for_ms(world, 1000);
         assert_true(everywhere > 0 && all > everywhere);
         run_commands(world, "kill n2; destroy a");
         assert_loss(world, 0, all);
@@ -413,9 +413,9 @@ static void a_single_kafka_broker_loses_its_page_cache_with_the_power(void **sta
     (void)state;
     struct world *world = open_loss_world("add kafka db on a;" ORDERS("to=db op=produce acks=1"));
     run_more_ms(world, 5000);
-    const int64_t flushed = write_for_ms(world, 1000);
+    const int64_t flushed = run_write_load_for_ms(world, 1000);
     run_more_ms(world, 40000);
-    const int64_t all = write_for_ms(world, 1000);
+    const int64_t all = run_write_load_for_ms(world, 1000);
     assert_true(flushed > 0 && all > flushed);
     plain_say(world, "kill db");
     assert_loss(world, 0, all);
@@ -435,10 +435,10 @@ static void the_write_counter_takes_each_write_in_one_pass(void **state)
     unsigned unique = 0;
     write_counter_init(&counter);
     do {
-        unique += write_counter_add(&counter, 9, true);
+        unique += write_counter_add_occurrence(&counter, 9, true);
         for (size_t i = 0; i < sizeof writes / sizeof *writes; i++)
-            counts[i] += write_counter_add(&counter, writes[i], false);
-    } while (write_counter_next_pass(&counter));
+            counts[i] += write_counter_add_occurrence(&counter, writes[i], false);
+    } while (write_counter_start_next_pass(&counter));
     assert_memory_equal(counts, ((unsigned[]){1, 1, 1, 2, 2, 3}), sizeof counts);
     assert_int_equal(unique, 1);
 }

@@ -29,16 +29,16 @@ static void push_fans_out_the_writes(void **state)
     (void)state;
     open_run("fan-out", feed_world, "");
     run_until(3300);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     expect_text("followers' feeds");
     expect_text("4 posts/s");
     expect_text("30 writes per post");
     expect_text("1 lookup per read");
     expect_text("140 Redis commands/s");
-    expect_count(7 + 1, "▶");
+    assert_text_count(7 + 1, "▶");
     draw_picture(38, 7);
     expect_text("30 writes each");
-    expect_count(17 + 1, "▼");
+    assert_text_count(17 + 1, "▼");
 }
 
 static void a_switch_to_pull_moves_the_fan_to_the_reads(void **state)
@@ -49,12 +49,12 @@ static void a_switch_to_pull_moves_the_fan_to_the_reads(void **state)
         "at 2s route two \"set redis b:key = id\"\n"
         "at 2s route one \"all = select t limit 1000; for k in all get redis b:k pipeline=yes\"");
     run_until(4300);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     expect_text("authors' post lists");
     expect_text("1 write per post");
     expect_text("30 lookups per read");
     expect_text("604 Redis commands/s");
-    expect_count(2, "▶");
+    assert_text_count(2, "▶");
 }
 
 static void posts_wait_in_a_busy_consumer_up_to_its_prefetch(void **state)
@@ -62,15 +62,15 @@ static void posts_wait_in_a_busy_consumer_up_to_its_prefetch(void **state)
     (void)state;
     open_run("fan-out", feed_world, QUEUE("25"));
     run_until(8000);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     assert_int_equal(shown.stage.looks[0]->fan_out.posts.commands, 30);
     expect_text("24 posts waiting");
     expect_text("1 OF 2 BUSY");
-    expect_count(1, "busy with one post");
+    assert_text_count(1, "busy with one post");
 
     open_run("fan-out", feed_world, QUEUE("1"));
     run_until(8000);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     expect_text(" 0 posts waiting");
     expect_text("1 OF 2 BUSY");
 }
@@ -80,7 +80,7 @@ static void posts_in_the_broker_do_not_count_for_each_consumer(void **state)
     (void)state;
     open_run("fan-out", feed_world, QUEUE("1") "at 3s rush z 1 within 1ms");
     run_until(8000);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
     assert_true(read_metric("mq.ready") > 90);
     expect_number("%s waiting", read_metric("mq.ready"));
     expect_text(" 0 posts waiting");
@@ -98,7 +98,7 @@ static void a_short_picture_keeps_the_busy_consumer(void **state)
     for (int rows = 4; rows <= 9; rows++) {
         draw_picture(78, rows);
         expect_text("1 OF 5 BUSY");
-        expect_count(1, "busy");
+        assert_text_count(1, "busy");
     }
 }
 

@@ -87,15 +87,15 @@ static void run_in_explore(const char *world, const char *changes)
     open_run("window", world, changes);
     shown.span_ns = 19990 * MS_NS;
     run_until(19990);
-    sweep_sizes();
+    draw_picture_at_all_sizes();
 }
 
 static void explore_counts_each_window(void **state)
 {
     (void)state;
     run_in_explore(LIMITER("10s", "100"), "");
-    expect_count(2, "100 passed");
-    expect_count(1, "key expires");
+    assert_text_count(2, "100 passed");
+    assert_text_count(1, "key expires");
     const struct request_log *log = shown.stage.requests;
     assert_int_equal(log->windows[0][RESULT_REJECTED] + log->windows[1][RESULT_REJECTED],
                      read_metric("user.failed"));
@@ -107,10 +107,10 @@ static void narrow_windows_have_one_total_and_no_lines(void **state)
     (void)state;
     run_in_explore(LIMITER("2s", "20"), "");
     assert_int_equal(shown.stage.requests->expiry_count, 9);
-    expect_count(1, "20 passed");
+    assert_text_count(1, "20 passed");
     draw_picture(38, 9);
     expect_number("%s passed", read_metric("user.acked"));
-    expect_count(0, "│");
+    assert_text_count(0, "│");
 }
 
 static void requests_that_the_client_drops_are_not_rejected(void **state)

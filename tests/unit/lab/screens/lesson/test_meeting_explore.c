@@ -42,12 +42,12 @@ static void the_tour_leads_to_the_chosen_question_and_can_be_skipped(void **stat
     struct where place = place_make();
     struct lab *lab = start_meeting(&place, "01-plug:restart");
     const struct flow *flow = flow_of(&lab->model);
-    assert_true(explore_is_touring(explore_of(&lab->model)));
+    assert_true(explore_is_touring(explore_get_state(&lab->model)));
     wait_for_table(lab);
     assert_shows(lab, "0:00 of 10:00");
     assert_fits_everywhere(lab);
     type(lab, "w");
-    assert_true(explore_is_touring(explore_of(&lab->model)));
+    assert_true(explore_is_touring(explore_get_state(&lab->model)));
     type(lab, "]");
     assert_ptr_equal(lab->model.screen, &group_guess_screen);
     assert_string_equal(act_name(flow->lesson, flow->act), "restart");
@@ -67,7 +67,7 @@ static void only_the_explore_after_watch_shows_everything(void **state)
     (void)state;
     struct where place = place_make();
     struct lab *lab = start_with_progress(&place, LANGUAGE_EN);
-    const struct explore *explore = explore_of(&lab->model);
+    const struct explore *explore = explore_get_state(&lab->model);
     home_of(&lab->model)->done[lesson_numbered(lab, 1)] = true;
     plan_lessons(lab, "01-plug");
     press(lab, KEY_CODE_ENTER);

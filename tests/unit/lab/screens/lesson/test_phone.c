@@ -15,8 +15,8 @@ static void finish_by_taps(uint32_t number)
     tap(lab, spot_row(lesson - (int)home_of(&lab->model)->cursor));
     assert_int_equal(flow_lesson_index(&lab->model), lesson);
     for (int taps = 0; flow->step == STEP_TRY && taps < 3 * EXPERIMENT_STOPS; taps++) {
-        bool has_challenge =
-            explore_of(&lab->model)->stepper && stepper_has_challenge(explore_of(&lab->model));
+        bool has_challenge = explore_get_state(&lab->model)->stepper &&
+                             stepper_has_challenge(explore_get_state(&lab->model));
         tap(lab, spot_key(has_challenge ? "h" : "Enter"));
         if (has_challenge)
             wait_for_result(lab);
