@@ -131,7 +131,7 @@ static void the_notes_have_each_comparison_once_with_a_link_that_opens_it(void *
     place_remove(&place);
 }
 
-/* Each step takes exactly as long as docs/study-groups.md plans for a full agenda. */
+/* Each step takes exactly as long as docs/reference/meetings.md plans for a full agenda. */
 static void four_topics_with_their_tours_fit_into_a_call(void **state)
 {
     static const struct {
