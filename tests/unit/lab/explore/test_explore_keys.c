@@ -1,4 +1,5 @@
-/* What Explore does for each key, click and tap, by the rules of docs/using.md. */
+/* What Explore does for each key, click and tap, by the rules of docs/using.md and
+ * docs/reference/screen.md. */
 #include <sys/resource.h>
 
 #include "tests/unit/fixtures/explore_fixture.h"
