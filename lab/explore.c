@@ -108,8 +108,8 @@ static void write_table_json(const struct explore *explore, const int *values, i
     write_faults_json(&json, "faults", experiment, plan, UINT32_MAX);
     json_open(&json, "rows", '[');
     for (int i = 0; i < count; i++)
-        if (explore_get_row(explore, values[i]))
-            write_row_json(&json, explore, explore_get_row(explore, values[i]));
+        if (explore_find_table_row_for_value(explore, values[i]))
+            write_row_json(&json, explore, explore_find_table_row_for_value(explore, values[i]));
     json_close(&json, ']');
     json_close(&json, '}');
     putchar('\n');
@@ -122,10 +122,10 @@ static bool compute_and_print_rows(struct explore *explore, bool as_json, enum l
     char table[TABLE_BYTES] = "";
     int values[EXPERIMENT_VALUES], count = explore_list_values(explore, values);
     explore_request_rows(explore);
-    while (explore_rows_compute_slice(&explore->rows))
+    while (explore_rows_simulate_time_slice(&explore->rows))
         continue;
     for (int i = 0; i < count; i++) {
-        const struct explore_row *row = explore_get_row(explore, values[i]);
+        const struct explore_row *row = explore_find_table_row_for_value(explore, values[i]);
         if (row && row->result.error.id) {
             experiment_append_error(why, explore->experiment, &row->result.error, language);
             return false;
@@ -147,11 +147,11 @@ static int print_comparison_table(const struct explore_arguments *command, enum 
                                                   &explore->position, language, &TEXT(why));
     bool printed = false;
     if (explore->experiment && experiment_is_stepper(explore->experiment))
-        printed = explore_print_orders(explore,
-                                       command->prints_orders ? ORDERS_AS_JSON_WITH_MOVES
-                                       : command->prints_json ? ORDERS_AS_JSON
-                                                              : ORDERS_AS_TEXT,
-                                       language, &TEXT(why));
+        printed = explore_print_execution_orders(explore,
+                                                 command->prints_orders ? ORDERS_AS_JSON_WITH_MOVES
+                                                 : command->prints_json ? ORDERS_AS_JSON
+                                                                        : ORDERS_AS_TEXT,
+                                                 language, &TEXT(why));
     else if (explore->experiment)
         printed = compute_and_print_rows(explore, command->prints_json, language, &TEXT(why));
     if (!printed)

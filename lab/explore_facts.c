@@ -61,8 +61,8 @@ static void write_table_declaration(struct json *json, const struct world *world
 }
 
 /* A variable is an object, because its name could be a keyword such as `now`. */
-static void write_term(struct json *json, const struct world *world,
-                       const struct route_definition *code, const struct route_term *term)
+static void write_operand_json(struct json *json, const struct world *world,
+                               const struct route_definition *code, const struct route_term *term)
 {
     if (term->type == TERM_NUMBER) {
         explore_write_integer(json, NULL, term->number);
@@ -75,17 +75,18 @@ static void write_term(struct json *json, const struct world *world,
     }
 }
 
-static void write_expression(struct json *json, const char *name, const struct world *world,
-                             const struct route_definition *code,
-                             const struct route_expression *expression)
+static void write_route_expression_json(struct json *json, const char *name,
+                                        const struct world *world,
+                                        const struct route_definition *code,
+                                        const struct route_expression *expression)
 {
     if (expression->left.type == TERM_ABSENT)
         return;
     json_open(json, name, '[');
-    write_term(json, world, code, &expression->left);
+    write_operand_json(json, world, code, &expression->left);
     if (expression->op != OPERATOR_NONE) {
         json_string(json, NULL, route_operators[expression->op]);
-        write_term(json, world, code, &expression->right);
+        write_operand_json(json, world, code, &expression->right);
     }
     json_close(json, ']');
 }
@@ -125,8 +126,8 @@ static void write_route_step(struct json *json, const char *name, const struct w
         json_string(json, "name", name_text(world, step->name));
     if (step->targets != NAME_NONE)
         json_string(json, "target", name_text(world, step->targets));
-    write_expression(json, "value", world, code, &step->value);
-    write_expression(json, "where", world, code, &step->where);
+    write_route_expression_json(json, "value", world, code, &step->value);
+    write_route_expression_json(json, "where", world, code, &step->where);
     write_step_flags(json, step);
     json_open(json, "options", '{');
     for (int i = 0; i < STEP_OPTIONS; i++)
@@ -222,7 +223,8 @@ static void write_redis_keys(struct json *json, const struct race_run *run)
     }
 }
 
-void explore_write_rows_and_keys(struct json *json, const char *name, const struct race_run *run)
+void explore_write_sql_rows_and_redis_keys(struct json *json, const char *name,
+                                           const struct race_run *run)
 {
     uint32_t tables[NAMED_ITEMS_MAX];
     json_open(json, name, '{');

@@ -15,10 +15,10 @@
 
 /* --- JSON ------------------------------------------------------------------------------------- */
 
-static void write_order_string(struct json *json, const char *name, const char *order)
+static void write_execution_order_string(struct json *json, const char *name, const char *order)
 {
     char shown[ORDER_BYTES] = "";
-    stepper_append_order(&TEXT(shown), order);
+    stepper_append_execution_order(&TEXT(shown), order);
     if (shown[0])
         json_string(json, name, shown);
     else
@@ -59,11 +59,11 @@ static void write_move(struct json *json, const struct experiment *experiment,
     const struct order_step *step = &run->steps[index];
     char command[LISTING_TEXT_BYTES] = "", line[LISTING_TEXT_BYTES] = "";
     json_open(json, NULL, '{');
-    write_order_string(json, "move", (const char[]){run->order[index], 0});
+    write_execution_order_string(json, "move", (const char[]){run->order[index], 0});
     write_move_effects(json, again, run->order[index]);
     if (step->side != RACE_NO_SIDE) {
-        listing_append_line(&TEXT(line), experiment, run, step->side, step->line,
-                            step->is_rollback);
+        listing_append_code_line(&TEXT(line), experiment, run, step->side, step->line,
+                                 step->is_rollback);
         listing_append_command(&TEXT(command), experiment, run, step);
         json_u64(json, "line", step->line + 1u);
         json_string(json, "text", line);
@@ -92,8 +92,8 @@ static void write_move(struct json *json, const struct experiment *experiment,
     json_close(json, '}');
 }
 
-static void write_played_order(struct json *json, const char *name, const struct explore *explore,
-                               const struct race_run *run)
+static void write_played_execution_order(struct json *json, const char *name,
+                                         const struct explore *explore, const struct race_run *run)
 {
     static const char *const outcomes[] = {
         [ORDER_UNFINISHED] = "unfinished", [ORDER_SAFE] = "safe",         [ORDER_BROKEN] = "broken",
@@ -102,7 +102,7 @@ static void write_played_order(struct json *json, const char *name, const struct
     int count = listing_collect_shared_items(items, explore->experiment, &explore->position.plan,
                                              run, LANGUAGE_EN);
     json_open(json, name, '{');
-    write_order_string(json, "order", run->order);
+    write_execution_order_string(json, "order", run->order);
     json_string(json, "outcome", outcomes[run->outcome]);
     json_open(json, "moves", '[');
     struct race_run *again = xcalloc(1, sizeof *again);
@@ -112,7 +112,7 @@ static void write_played_order(struct json *json, const char *name, const struct
     race_run_close(again);
     free(again);
     json_close(json, ']');
-    explore_write_rows_and_keys(json, "data", run);
+    explore_write_sql_rows_and_redis_keys(json, "data", run);
     json_open(json, "state", '{');
     for (int i = 0; i < count; i++)
         json_string(json, items[i].name, items[i].value);
@@ -120,23 +120,24 @@ static void write_played_order(struct json *json, const char *name, const struct
     json_close(json, '}');
 }
 
-static void write_all_orders(struct json *json, const struct explore *explore)
+static void write_every_played_execution_order(struct json *json, const struct explore *explore)
 {
     struct order_search *search = order_search_open(&explore->stepper->race, ORDER_SEARCH_LIMIT);
     struct race_run *start = xcalloc(1, sizeof *start);
     race_run_open(start, &explore->stepper->race);
     explore_write_tables_and_code(json, start);
-    explore_write_rows_and_keys(json, "data", start);
+    explore_write_sql_rows_and_redis_keys(json, "data", start);
     race_run_close(start);
     free(start);
     json_open(json, "played", '[');
-    for (const struct race_run *run; (run = order_search_play_next(search));)
-        write_played_order(json, NULL, explore, run);
+    for (const struct race_run *run; (run = order_search_play_next_execution_order(search));)
+        write_played_execution_order(json, NULL, explore, run);
     json_close(json, ']');
     order_search_close(search);
 }
 
-static void write_orders_row(struct json *json, struct explore *explore, int value, bool with_moves)
+static void write_execution_orders_table_row(struct json *json, struct explore *explore, int value,
+                                             bool with_moves)
 {
     const struct order_counts counts = stepper_find_row(explore, value)->counts;
     const struct explore_position before = explore->position;
@@ -149,14 +150,14 @@ static void write_orders_row(struct json *json, struct explore *explore, int val
     json_u64(json, "broken", counts.broken);
     json_u64(json, "deadlocks", counts.deadlocks);
     json_bool(json, "complete", counts.is_complete);
-    write_order_string(json, "shortest_broken", counts.shortest_broken);
-    write_order_string(json, "shortest_deadlock", counts.shortest_deadlock);
+    write_execution_order_string(json, "shortest_broken", counts.shortest_broken);
+    write_execution_order_string(json, "shortest_deadlock", counts.shortest_deadlock);
     if (with_moves) {
         explore->position = stepper_get_row_position(explore, value);
-        stepper_sync_with_position(explore, false);
-        write_all_orders(json, explore);
+        stepper_sync_with_explore_state(explore, false);
+        write_every_played_execution_order(json, explore);
         explore->position = before;
-        stepper_sync_with_position(explore, false);
+        stepper_sync_with_explore_state(explore, false);
     }
     json_close(json, '}');
 }
@@ -175,7 +176,7 @@ static void write_control_values(struct json *json, const struct experiment *exp
     json_close(json, '}');
 }
 
-static void write_orders_json(struct explore *explore, bool with_moves)
+static void write_execution_orders_json(struct explore *explore, bool with_moves)
 {
     const struct experiment *experiment = explore->experiment;
     const struct explore_position *position = &explore->position;
@@ -196,10 +197,10 @@ static void write_orders_json(struct explore *explore, bool with_moves)
     json_close(&json, '}');
     write_control_values(&json, experiment);
     if (position->order[0])
-        write_played_order(&json, "order", explore, &explore->stepper->run);
+        write_played_execution_order(&json, "order", explore, &explore->stepper->run);
     json_open(&json, "rows", '[');
     for (int i = 0; i < count; i++)
-        write_orders_row(&json, explore, rows[i], with_moves);
+        write_execution_orders_table_row(&json, explore, rows[i], with_moves);
     json_close(&json, ']');
     json_close(&json, '}');
     putchar('\n');
@@ -207,21 +208,22 @@ static void write_orders_json(struct explore *explore, bool with_moves)
 
 /* --- Text ------------------------------------------------------------------------------------- */
 
-static void append_order_with_title(struct text *to, struct explore *explore, const char *title,
-                                    const char *order, enum language language)
+static void append_execution_order_with_title(struct text *to, struct explore *explore,
+                                              const char *title, const char *order,
+                                              enum language language)
 {
     if (!order[0])
         return;
     text_printf(to, "\n%s", title);
-    stepper_append_order(to, order);
+    stepper_append_execution_order(to, order);
     text_add(to, "\n");
     memmove(explore->position.order, order, strlen(order) + 1);
-    stepper_sync_with_position(explore, false);
+    stepper_sync_with_explore_state(explore, false);
     stepper_append_moves(to, explore, language);
 }
 
 /* Each row names its shortest unsafe order, but only the selected one has it written out. */
-static void print_orders_text(struct explore *explore, enum language language)
+static void print_execution_orders_as_text(struct explore *explore, enum language language)
 {
     static char report[REPORT_BYTES]; /* It is too large for the stack. */
     struct text text = TEXT_CLEARED(report);
@@ -229,14 +231,14 @@ static void print_orders_text(struct explore *explore, enum language language)
         stepper_find_row(explore, stepper_get_selected_row(explore))->counts;
     stepper_append_table(&text, explore, language);
     if (explore->position.order[0]) {
-        append_order_with_title(&text, explore, tr(language, "Order: ", "실행 순서: "),
-                                explore->position.order, language);
+        append_execution_order_with_title(&text, explore, tr(language, "Order: ", "실행 순서: "),
+                                          explore->position.order, language);
     } else {
-        append_order_with_title(&text, explore,
-                                tr(language, "Shortest order that breaks the invariant: ",
-                                   "불변 조건을 깨는 가장 짧은 순서: "),
-                                counts.shortest_broken, language);
-        append_order_with_title(
+        append_execution_order_with_title(&text, explore,
+                                          tr(language, "Shortest order that breaks the invariant: ",
+                                             "불변 조건을 깨는 가장 짧은 순서: "),
+                                          counts.shortest_broken, language);
+        append_execution_order_with_title(
             &text, explore,
             tr(language, "Shortest order that deadlocks: ", "데드락이 생기는 가장 짧은 순서: "),
             counts.shortest_deadlock, language);
@@ -244,14 +246,14 @@ static void print_orders_text(struct explore *explore, enum language language)
     fputs(report, stdout);
 }
 
-bool explore_print_orders(struct explore *explore, enum orders_format format,
-                          enum language language, struct text *why)
+bool explore_print_execution_orders(struct explore *explore, enum orders_format format,
+                                    enum language language, struct text *why)
 {
     char asked[ORDER_BYTES] = "";
     struct error error = {0};
     int rows[STEPPER_ROWS], count = stepper_list_rows(explore, rows);
     text_add(&TEXT(asked), explore->position.order);
-    stepper_sync_with_position(explore, false);
+    stepper_sync_with_explore_state(explore, false);
     if (stepper_find_impossible_move(explore, asked, &error)) {
         error_add(why, &error, language);
         return false;
@@ -265,8 +267,8 @@ bool explore_print_orders(struct explore *explore, enum orders_format format,
         }
     }
     if (format == ORDERS_AS_TEXT)
-        print_orders_text(explore, language);
+        print_execution_orders_as_text(explore, language);
     else
-        write_orders_json(explore, format == ORDERS_AS_JSON_WITH_MOVES);
+        write_execution_orders_json(explore, format == ORDERS_AS_JSON_WITH_MOVES);
     return true;
 }

@@ -320,7 +320,7 @@ bool location_address_add(struct text *to, const struct model *model)
         text_printf(to, "#list=%s", open_list(model)->name);
     } else if (!flow->lesson && explore_is_shown(model)) {
         text_add(to, "#");
-        if (!explore_append_address(to, explore_get_state(model)))
+        if (!explore_append_url_parameters(to, explore_get_state(model)))
             return false;
         append_tour_stop(to, model);
     } else if (is_own_lesson(flow)) {

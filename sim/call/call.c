@@ -385,7 +385,7 @@ HOT bool target_dispatch(struct world *world, uint32_t id, uint32_t index,
             return false;
         }
         if (calls_of(world, id)->eviction.max_idle_ns != 0)
-            call_evict_idle_before_lending(world, id, index);
+            call_evict_idle_connections_on_acquire(world, id, index);
         if (target->idle == 0 && target->connection_count >= target->settings.connections)
             return false;
         uint32_t connection = idle_take(call_connection_links(world, id), &target->idle);

@@ -41,7 +41,7 @@ static void idle_eviction_schedule(struct world *world, uint32_t id)
 }
 
 /* The background check starts with the first call, because Reactor Netty creates its pool then. */
-COLD void call_evict_idle_before_lending(struct world *world, uint32_t id, uint32_t target)
+COLD void call_evict_idle_connections_on_acquire(struct world *world, uint32_t id, uint32_t target)
 {
     const uint32_t *next = &call_target_at(world, id, target)->idle;
     while (*next != 0 && connection_evict_if_expired(world, id, *next))

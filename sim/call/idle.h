@@ -40,7 +40,7 @@ struct idle_eviction {
 /* Reads the owner's rows, which start at the index `first`. */
 void call_configure_idle_eviction(struct world *world, uint32_t id, unsigned first);
 /* Closes expired connections until the one that the target would lend next is usable. */
-void call_evict_idle_before_lending(struct world *world, uint32_t id, uint32_t target);
+void call_evict_idle_connections_on_acquire(struct world *world, uint32_t id, uint32_t target);
 /* A process that is `stopped` skips this check. */
 void call_evict_idle_in_background(struct world *world, uint32_t id, bool stopped);
 

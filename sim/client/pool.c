@@ -202,7 +202,7 @@ static bool pool_ask_all(struct world *world, uint32_t id, uint32_t i)
     struct target *target; /* a request that fails may bring new ones, and they a new target */
     while ((target = target_at(world, c, i))->waiting.first != 0 && target->roomy.first != 0) {
         if ((pool_limits_idle_time(world, id) &&
-             pool_evict_idle_before_lending(world, id, target->roomy.first)) ||
+             pool_evict_idle_connection_on_acquire(world, id, target->roomy.first)) ||
             !pool_writable(world, id, target->roomy.first))
             continue;
         target->waiting_count--;

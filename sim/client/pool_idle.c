@@ -30,7 +30,7 @@ static void pool_schedule_eviction(struct world *world, uint32_t id)
             world_after(world, interval_ns, id, CLIENT_EVENT_EVICTION, &(struct payload){0});
 }
 
-COLD bool pool_evict_idle_before_lending(struct world *world, uint32_t id, uint32_t place)
+COLD bool pool_evict_idle_connection_on_acquire(struct world *world, uint32_t id, uint32_t place)
 {
     pool_schedule_eviction(world, id);
     return pool_evict_connection_if_expired(world, id, place);

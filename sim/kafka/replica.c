@@ -292,8 +292,8 @@ COLD void replica_list_destroyed(const struct world *world, uint32_t id,
     for (uint32_t place = 0; place < broker->replicas.count; place++) {
         const struct replica *r = replica_at(world, broker, place);
         for (uint64_t offset = r->start; offset < replica_end(r); offset++)
-            track_count_destroyed_copy(copies,
-                                       log_record(world, replica_record(world, r, offset))->write);
+            count_destroyed_message_copy(
+                copies, log_record(world, replica_record(world, r, offset))->write);
     }
 }
 

@@ -150,7 +150,7 @@ static bool served_add(struct world *world, struct text *text, enum language lan
         requests += account_at(world, i)->served != 0 ? account_at(world, i)->acked : 0;
     if (requests == 0)
         return false;
-    const uint64_t lost = survey_compute_client_loss(world, client, true, NULL).lost;
+    const uint64_t lost = compute_client_lost_writes_by_cause(world, client, true, NULL).lost;
     if (ledger_root(world)->earlier.count != 0) { /* a request may have several */
         row(text, language, "server writes for successful requests",
             "성공한 요청에서 서버가 수행한 쓰기", requests);
@@ -168,7 +168,8 @@ static void writes_add(struct world *world, struct text *text, enum language lan
 {
     const struct ledger_client of = *ledger_client(world, client);
     struct causes causes = causes_of(world, &of);
-    const uint64_t lost = survey_compute_client_loss(world, client, false, causes.lost).lost;
+    const uint64_t lost =
+        compute_client_lost_writes_by_cause(world, client, false, causes.lost).lost;
     row(text, language, "writes sent", "보낸 쓰기", of.writes);
     row(text, language, "acknowledged", "성공 응답을 받은 쓰기", of.acked);
     row(text, language, "refused", "거절된 쓰기", of.refused);

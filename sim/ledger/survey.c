@@ -45,8 +45,8 @@ static const enum ledger_cause crash_causes[] = {LOST_DISK, LOST_POWER, LOST_KIL
 
 /* --- selecting accounts ----------------------------------------------------------------------- */
 
-static bool selection_has_account(const struct world *world, const struct selection *selection,
-                                  const struct ledger_account *account)
+static bool is_ledger_account_selected(const struct world *world, const struct selection *selection,
+                                       const struct ledger_account *account)
 {
     if (selection->client != NULL)
         return client_at(world, account->client) == selection->client &&
@@ -56,21 +56,23 @@ static bool selection_has_account(const struct world *world, const struct select
 }
 
 /* Starts with `number` 0, and returns 0 at the end. */
-static uint32_t selection_next_account(const struct world *world, const struct selection *selection,
-                                       uint32_t number)
+static uint32_t find_next_selected_ledger_account(const struct world *world,
+                                                  const struct selection *selection,
+                                                  uint32_t number)
 {
     do {
         if (selection->client == NULL)
             number = number < root_of(world)->accounts.count ? number + 1 : 0;
         else
             number = number == 0 ? selection->client->account : account_at(world, number)->next;
-    } while (number != 0 && !selection_has_account(world, selection, account_at(world, number)));
+    } while (number != 0 &&
+             !is_ledger_account_selected(world, selection, account_at(world, number)));
     return number;
 }
 
 /* Returns the member whose fault may have changed more than the totals say, or 0. */
-static uint32_t find_member_to_survey(const struct world *world,
-                                      const struct ledger_account *account)
+static uint32_t find_node_to_scan_for_lost_writes(const struct world *world,
+                                                  const struct ledger_account *account)
 {
     if (account->member == 0 || account->acked == 0)
         return 0;
@@ -84,38 +86,39 @@ static uint32_t find_member_to_survey(const struct world *world,
 
 /* --- what keepers call ------------------------------------------------------------------------ */
 
-static bool survey_covers_account(struct ledger_survey *survey, uint32_t number)
+static bool loss_scan_includes_ledger_account(struct ledger_survey *survey, uint32_t number)
 {
     struct memo *memo = &survey->memos[number % MEMO_SLOTS];
     if (memo->account != number) {
         const struct ledger_account *account = account_at(survey->world, number);
         memo->account = number;
-        memo->covered = selection_has_account(survey->world, survey->selection, account) &&
-                        find_member_to_survey(survey->world, account) == survey->member;
+        memo->covered = is_ledger_account_selected(survey->world, survey->selection, account) &&
+                        find_node_to_scan_for_lost_writes(survey->world, account) == survey->member;
     }
     return memo->covered;
 }
 
-bool survey_covers_write(struct ledger_survey *survey, uint64_t write)
+bool loss_scan_includes_write(struct ledger_survey *survey, uint64_t write)
 {
     const struct ledger_record *record = ledger_record(survey->world, write);
     return record != NULL && (survey->selection->write == 0 || survey->selection->write == write) &&
            RECORD_OUTCOME(record->bits) == LEDGER_ACKED &&
-           (survey_covers_account(survey, RECORD_ACCOUNT(record->bits)) ||
-            (record->user != 0 && survey_covers_account(survey, record->user)));
+           (loss_scan_includes_ledger_account(survey, RECORD_ACCOUNT(record->bits)) ||
+            (record->user != 0 && loss_scan_includes_ledger_account(survey, record->user)));
 }
 
-uint64_t survey_count_writes(const struct ledger_survey *survey)
+uint64_t loss_scan_get_stored_write_count(const struct ledger_survey *survey)
 {
     return survey->there;
 }
 
-bool survey_needs_causes(const struct ledger_survey *survey)
+bool loss_scan_needs_loss_causes(const struct ledger_survey *survey)
 {
     return survey->causes != NULL;
 }
 
-void survey_add_missing_count(struct ledger_survey *survey, uint64_t count, enum ledger_cause cause)
+void loss_scan_add_missing_write_count(struct ledger_survey *survey, uint64_t count,
+                                       enum ledger_cause cause)
 {
     assert(cause < LOST_CAUSES);
     survey->missing += count;
@@ -124,12 +127,13 @@ void survey_add_missing_count(struct ledger_survey *survey, uint64_t count, enum
         survey->causes[cause] += count;
 }
 
-void survey_add_missing_write(struct ledger_survey *survey, uint64_t write, enum ledger_cause cause)
+void loss_scan_record_missing_write(struct ledger_survey *survey, uint64_t write,
+                                    enum ledger_cause cause)
 {
     const struct world *world = survey->world;
-    if (!survey_covers_write(survey, write))
+    if (!loss_scan_includes_write(survey, write))
         return;
-    survey_add_missing_count(survey, 1, cause);
+    loss_scan_add_missing_write_count(survey, 1, cause);
     if (member_at(world, survey->member)->answers != 0 &&
         member_keeper(world, survey->member)->fate(world, survey->member, write).state !=
             WRITE_AWAY)
@@ -142,7 +146,8 @@ void write_counter_init(struct write_counter *counter)
     counter->next = UINT64_MAX;
 }
 
-unsigned write_counter_add_occurrence(struct write_counter *counter, uint64_t write, bool is_unique)
+unsigned write_counter_count_copy_of_write(struct write_counter *counter, uint64_t write,
+                                           bool is_unique)
 {
     if (is_unique)
         return counter->first == 0;
@@ -175,8 +180,9 @@ static uint64_t count_recoverable_writes(struct ledger_survey *survey)
     const struct world *world = survey->world;
     const struct ledger_keeper *keeper = member_keeper(world, survey->member);
     uint64_t counted = 0, replicated = 0, before_crash = 0;
-    for (uint32_t i = 0; (i = selection_next_account(world, survey->selection, i)) != 0;) {
-        if (!survey_covers_account(survey, i))
+    for (uint32_t i = 0;
+         (i = find_next_selected_ledger_account(world, survey->selection, i)) != 0;) {
+        if (!loss_scan_includes_ledger_account(survey, i))
             continue;
         const struct ledger_account *account = account_at(world, i);
         const struct ledger_sums own = account_sums(world, account, survey->member);
@@ -197,12 +203,12 @@ static uint64_t count_recoverable_writes(struct ledger_survey *survey)
     return held > counted ? held - counted : 0;
 }
 
-static void survey_add_member_loss(struct ledger_survey *survey, struct ledger_loss *loss)
+static void add_lost_writes_of_node(struct ledger_survey *survey, struct ledger_loss *loss)
 {
     const struct world *world = survey->world;
     const struct ledger_keeper *keeper = member_keeper(world, survey->member);
-    for (uint32_t i = 0; (i = selection_next_account(world, survey->selection, i)) != 0;)
-        if (survey_covers_account(survey, i))
+    for (uint32_t i = 0; (i = find_next_selected_ledger_account(world, survey->selection, i)) != 0;)
+        if (loss_scan_includes_ledger_account(survey, i))
             survey->there += account_sums(world, account_at(world, i), survey->member).there;
     if (keeper->find_missing != NULL && survey->there != 0)
         keeper->find_missing(world, survey->member, survey);
@@ -219,29 +225,29 @@ static void survey_add_member_loss(struct ledger_survey *survey, struct ledger_l
     }
 }
 
-static struct ledger_loss compute_loss_of_selection(const struct world *world,
-                                                    const struct selection *selection,
-                                                    uint64_t *causes)
+static struct ledger_loss compute_loss_of_selected_writes(const struct world *world,
+                                                          const struct selection *selection,
+                                                          uint64_t *causes)
 {
     struct ledger_loss loss = {0};
-    for (uint32_t i = 0; (i = selection_next_account(world, selection, i)) != 0;) {
+    for (uint32_t i = 0; (i = find_next_selected_ledger_account(world, selection, i)) != 0;) {
         const struct ledger_losses losses = account_losses(world, account_at(world, i));
         loss.lost += losses.lost;
         loss.unavailable += losses.unreachable;
     }
-    for (uint32_t i = 0; (i = selection_next_account(world, selection, i)) != 0;) {
-        uint32_t member = find_member_to_survey(world, account_at(world, i));
+    for (uint32_t i = 0; (i = find_next_selected_ledger_account(world, selection, i)) != 0;) {
+        uint32_t member = find_node_to_scan_for_lost_writes(world, account_at(world, i));
         if (member == 0)
             continue;
         /* A member is asked once, at the first of its accounts. */
-        uint32_t first = selection_next_account(world, selection, 0);
-        while (find_member_to_survey(world, account_at(world, first)) != member)
-            first = selection_next_account(world, selection, first);
+        uint32_t first = find_next_selected_ledger_account(world, selection, 0);
+        while (find_node_to_scan_for_lost_writes(world, account_at(world, first)) != member)
+            first = find_next_selected_ledger_account(world, selection, first);
         if (first != i)
             continue;
         struct ledger_survey survey = {.world = world, .selection = selection, .member = member};
         survey.causes = causes;
-        survey_add_member_loss(&survey, &loss);
+        add_lost_writes_of_node(&survey, &loss);
     }
     return loss;
 }
@@ -251,11 +257,11 @@ static struct ledger_loss compute_loss_of_client(const struct world *world, uint
 {
     const struct selection selection = {.client = ledger_client(world, client), .writes = writes};
     return selection.client == NULL ? (struct ledger_loss){0}
-                                    : compute_loss_of_selection(world, &selection, causes);
+                                    : compute_loss_of_selected_writes(world, &selection, causes);
 }
 
-struct ledger_loss survey_compute_client_loss(const struct world *world, uint32_t client,
-                                              bool served, uint64_t causes[LOST_CAUSES])
+struct ledger_loss compute_client_lost_writes_by_cause(const struct world *world, uint32_t client,
+                                                       bool served, uint64_t causes[LOST_CAUSES])
 {
     return compute_loss_of_client(world, client, served ? SELECT_SERVED : SELECT_OWN, causes);
 }
@@ -269,14 +275,14 @@ struct ledger_loss ledger_compute_total_loss(const struct world *world)
 {
     return ledger_root(world) == NULL
                ? (struct ledger_loss){0}
-               : compute_loss_of_selection(world, &(struct selection){0}, NULL);
+               : compute_loss_of_selected_writes(world, &(struct selection){0}, NULL);
 }
 
 struct ledger_loss ledger_compute_store_loss(const struct world *world, uint32_t id)
 {
     const struct selection selection = {.authority = ledger_member(world, id)};
     return selection.authority == 0 ? (struct ledger_loss){0}
-                                    : compute_loss_of_selection(world, &selection, NULL);
+                                    : compute_loss_of_selected_writes(world, &selection, NULL);
 }
 
 /* A write is lost when the last disk that held it is, and otherwise when its store went down. */
@@ -297,7 +303,7 @@ bool ledger_get_current_write_state(const struct world *world, uint64_t write,
         return false;
     const struct ledger_account *account =
         account_at(world, RECORD_ACCOUNT(record_at(world, write)->bits));
-    const uint32_t member = life->lost != 0 ? 0 : find_member_to_survey(world, account);
+    const uint32_t member = life->lost != 0 ? 0 : find_node_to_scan_for_lost_writes(world, account);
     if (member == 0 || member_keeper(world, member)->find_missing == NULL)
         return true;
     uint64_t causes[LOST_CAUSES] = {0};

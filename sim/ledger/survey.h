@@ -14,19 +14,19 @@ static inline bool ledger_cause_is_crash(unsigned cause)
 }
 
 /* Returns whether the write was acknowledged and is one of those that the survey asks about. */
-bool survey_covers_write(struct ledger_survey *survey, uint64_t write);
+bool loss_scan_includes_write(struct ledger_survey *survey, uint64_t write);
 /* Returns how many of these writes have a good fate at the member that is asked. */
-uint64_t survey_count_writes(const struct ledger_survey *survey);
+uint64_t loss_scan_get_stored_write_count(const struct ledger_survey *survey);
 /* If this is true, each missing write must be added with its own cause, and only if it is covered.
  * Otherwise, causes are ignored. */
-bool survey_needs_causes(const struct ledger_survey *survey);
+bool loss_scan_needs_loss_causes(const struct ledger_survey *survey);
 
 /* Counts a write with a good fate as missing, if the survey covers it.  Call it once per write. */
-void survey_add_missing_write(struct ledger_survey *survey, uint64_t write,
-                              enum ledger_cause cause);
+void loss_scan_record_missing_write(struct ledger_survey *survey, uint64_t write,
+                                    enum ledger_cause cause);
 /* The same for many writes that the survey is known to cover, at a member that does not answer. */
-void survey_add_missing_count(struct ledger_survey *survey, uint64_t count,
-                              enum ledger_cause cause);
+void loss_scan_add_missing_write_count(struct ledger_survey *survey, uint64_t count,
+                                       enum ledger_cause cause);
 
 /* Counts how often each write occurs in a sequence.  The counters cover one range of write numbers
  * at a time, so the caller repeats the sequence while write_counter_start_next_pass() returns true.
@@ -40,8 +40,8 @@ struct write_counter {
 void write_counter_init(struct write_counter *counter);
 /* Returns how often the write has occurred so far, or 0 if it belongs to another pass.  A write
  * that `is_unique` cannot occur twice, so the first pass takes it without a counter. */
-unsigned write_counter_add_occurrence(struct write_counter *counter, uint64_t write,
-                                      bool is_unique);
+unsigned write_counter_count_copy_of_write(struct write_counter *counter, uint64_t write,
+                                           bool is_unique);
 bool write_counter_start_next_pass(struct write_counter *counter);
 
 #endif

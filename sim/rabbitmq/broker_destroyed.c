@@ -47,7 +47,7 @@ static void list_destroyed_raft_messages(const struct world *world, uint32_t id,
         /* A command that was proposed again is in the log twice, but is applied only once. */
         if (command->op == RAFT_ENQUEUE && command->settled == 0 &&
             (command->index == 0 || command->index == index))
-            track_count_destroyed_copy(copies, command->write);
+            count_destroyed_message_copy(copies, command->write);
     }
 }
 
@@ -63,5 +63,5 @@ void broker_list_destroyed_messages(const struct world *world, uint32_t id,
     }
     /* The crash has returned every message that the index held to the ready list. */
     for (uint32_t i = broker->ready.first; i != 0; i = entry_at(world, broker, i)->after)
-        track_count_destroyed_copy(copies, entry_at(world, broker, i)->write);
+        count_destroyed_message_copy(copies, entry_at(world, broker, i)->write);
 }

@@ -20,7 +20,8 @@ static struct death *death_history_get_entry(const struct world *world, ref hist
     return arena_at(&world->region, history);
 }
 
-static bool death_is_in_queue(const struct world *world, const struct death *death, uint32_t queue)
+static bool was_dead_lettered_from_queue(const struct world *world, const struct death *death,
+                                         uint32_t queue)
 {
     return death->queue == queue && death->queue_order == component_at(world, queue)->order;
 }
@@ -30,12 +31,13 @@ ref death_history_append(struct world *world, uint32_t broker, ref history)
     struct broker *b = broker_of(world, broker);
     uint32_t queue = raft_root(world, broker);
     /* A broker that restarts puts its unsent dead letters back, so they expire a second time. */
-    if (history != 0 && death_is_in_queue(world, death_history_get_entry(world, history), queue))
+    if (history != 0 &&
+        was_dead_lettered_from_queue(world, death_history_get_entry(world, history), queue))
         return history;
     for (ref known = b->deaths; known != 0;
          known = death_history_get_entry(world, known)->next_of_broker)
         if (death_history_get_entry(world, known)->earlier == history &&
-            death_is_in_queue(world, death_history_get_entry(world, known), queue))
+            was_dead_lettered_from_queue(world, death_history_get_entry(world, known), queue))
             return known;
     ref longer = arena_take(&world->region, sizeof(struct death));
     if (longer == 0)
@@ -53,7 +55,7 @@ bool death_history_has_queue(const struct world *world, ref history, uint32_t br
 {
     uint32_t queue = raft_root(world, broker);
     for (; history != 0; history = death_history_get_entry(world, history)->earlier)
-        if (death_is_in_queue(world, death_history_get_entry(world, history), queue))
+        if (was_dead_lettered_from_queue(world, death_history_get_entry(world, history), queue))
             return true;
     return false;
 }
@@ -69,7 +71,7 @@ void death_history_log_cycle(struct world *world, uint32_t broker, ref history, 
     text_printf(&text, "<<\"%s\">>", component_at(world, raft_root(world, target))->name);
     for (; history != 0; history = death_history_get_entry(world, history)->earlier) {
         const struct death *death = death_history_get_entry(world, history);
-        if (death_is_in_queue(world, death, death->queue))
+        if (was_dead_lettered_from_queue(world, death, death->queue))
             text_printf(&text, ",<<\"%s\">>", component_at(world, death->queue)->name);
     }
     log_printf(world, broker, "Message dropped. Dead-letter queues cycle detected: [%s]", queues);

@@ -494,6 +494,6 @@ const struct ledger_keeper track_keeper = {
     .taker = keeper_taker,
     .takes_writes = keeper_takes_writes,
     .check = keeper_check,
-    .find_missing = track_find_missing_messages,
+    .find_missing = find_messages_with_all_copies_destroyed,
     .forwards_writes = true,
 };

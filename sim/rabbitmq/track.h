@@ -60,10 +60,10 @@ struct vector *track_commands(const struct world *world);
 struct vector *track_commands_need(struct world *world); /* NULL: the region is full */
 
 /* Counts one copy of a message on a destroyed disk (`list_destroyed` of struct kind). */
-void track_count_destroyed_copy(struct destroyed_copies *copies, uint64_t write);
+void count_destroyed_message_copy(struct destroyed_copies *copies, uint64_t write);
 /* Reports the messages whose copies are all on destroyed disks. */
-void track_find_missing_messages(const struct world *world, uint32_t member,
-                                 struct ledger_survey *survey);
+void find_messages_with_all_copies_destroyed(const struct world *world, uint32_t member,
+                                             struct ledger_survey *survey);
 
 extern const struct ledger_keeper track_keeper;
 

@@ -14,19 +14,19 @@ struct destroyed_copies {
     struct write_counter counter;
 };
 
-void track_count_destroyed_copy(struct destroyed_copies *copies, uint64_t write)
+void count_destroyed_message_copy(struct destroyed_copies *copies, uint64_t write)
 {
     unsigned state = track_keeper.fate(copies->world, copies->member, write).state;
     if (state != WRITE_THERE && state != WRITE_AWAY)
         return;
     uint32_t away;
     uint32_t all = track_copies(copies->world, write, &away);
-    if (write_counter_add_occurrence(&copies->counter, write, all == 1) == all)
-        survey_add_missing_write(copies->survey, write, LOST_DISK);
+    if (write_counter_count_copy_of_write(&copies->counter, write, all == 1) == all)
+        loss_scan_record_missing_write(copies->survey, write, LOST_DISK);
 }
 
-void track_find_missing_messages(const struct world *world, uint32_t member,
-                                 struct ledger_survey *survey)
+void find_messages_with_all_copies_destroyed(const struct world *world, uint32_t member,
+                                             struct ledger_survey *survey)
 {
     /* An initializer would clear the counters on every read, although they are rarely used. */
     struct destroyed_copies copies;

@@ -63,11 +63,11 @@ static uint64_t count_restored_writes(const struct world *world, uint32_t member
                 continue;
             const struct ledger_fate fate = sql_keeper.fate(world, member, record->write);
             if (fate.state != WRITE_GONE || !ledger_cause_is_crash(fate.cause) ||
-                !survey_covers_write(survey, record->write))
+                !loss_scan_includes_write(survey, record->write))
                 continue;
             /* A write that its client has retried may be in the log twice. */
             bool is_unique = ledger_times(world, record->write) <= 1;
-            count += write_counter_add_occurrence(&counter, record->write, is_unique) == 1;
+            count += write_counter_count_copy_of_write(&counter, record->write, is_unique) == 1;
         }
     } while (write_counter_start_next_pass(&counter));
     return count;

@@ -11,8 +11,8 @@
 
 /* Bit i of `variables` is set if variable i may hold the `id`.  In a worker, `key` is the term that
  * was published, which may be the `id`. */
-static bool term_may_be_request_id(const struct route_term *term, unsigned variables,
-                                   bool is_passed_on)
+static bool operand_may_be_request_id(const struct route_term *term, unsigned variables,
+                                      bool is_passed_on)
 {
     return term->type == TERM_ID || (term->type == TERM_KEY && is_passed_on) ||
            (term->type == TERM_VARIABLE && (variables >> term->number & 1) != 0);
@@ -35,14 +35,14 @@ static bool route_inserts_request_id(const struct world *world,
     for (unsigned i = 0; definition != NULL && i < 2 * definition->line_count; i++) {
         const struct route_line *line = &definition->lines[i / 2];
         const struct route_step *step = definition_step(definition, i);
-        const bool has_id = term_may_be_request_id(&step->key, variables, is_passed_on);
+        const bool has_id = operand_may_be_request_id(&step->key, variables, is_passed_on);
         if (step->type == STEP_INSERT && route_step_target(world, step) == table && has_id)
             return true;
         const bool returns_id =
             step->type == STEP_INSERT
                 ? has_id
                 : step->type == STEP_ASSIGN &&
-                      term_may_be_request_id(&step->value.left, variables, is_passed_on);
+                      operand_may_be_request_id(&step->value.left, variables, is_passed_on);
         assert(line->variable <= ROUTE_VARIABLES_MAX);
         if (line->variable != 0 && returns_id)
             variables |= 1u << (line->variable - 1);

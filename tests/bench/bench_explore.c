@@ -68,7 +68,7 @@ static struct timing time_setting_change(const struct change *change)
             timing.move_s = now_s;
         if (timing.row_s == 0 && explore_row_has_figures(explore_get_selected_row(explore)))
             timing.row_s = now_s;
-        if (timing.table_s == 0 && !explore_rows_are_busy(&explore->rows))
+        if (timing.table_s == 0 && !explore_has_unfinished_table_rows(&explore->rows))
             timing.table_s = now_s;
     }
     return timing;

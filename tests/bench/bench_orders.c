@@ -57,7 +57,7 @@ static void report_cost_at_search_limit(void)
     open_longest_race(&race);
     double start_s = clock_seconds(), early = 0;
     struct order_search *search = order_search_open(&race, ORDER_SEARCH_LIMIT);
-    for (unsigned played = 0; order_search_play_next(search); played++)
+    for (unsigned played = 0; order_search_play_next_execution_order(search); played++)
         early = played == ORDER_SEARCH_LIMIT / 10 ? measure_peak_megabytes() : early;
     const struct order_counts *counts = order_search_get_counts(search);
     printf(

@@ -202,7 +202,7 @@ class Writers(RoundTrip):
                 program.kill()
                 os.close(terminal)
 
-    def write_at_work(self, text: Texts) -> list[Node]:
+    def render_lesson_at_work_section(self, text: Texts) -> list[Node]:
         def generate_escaped_prose() -> str:
             return escape_as_markdown(text("`\n{", trimmed=True))
 
@@ -220,7 +220,7 @@ class Writers(RoundTrip):
         return nodes
 
     def test_at_work(self) -> None:
-        self.assert_round_trip(self.write_at_work)
+        self.assert_round_trip(self.render_lesson_at_work_section)
 
     def test_review(self) -> None:
         """The review puts unusual words into code spans and joins words with one space, so only its markup and words are compared."""

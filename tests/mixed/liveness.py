@@ -96,7 +96,7 @@ def list_operations(component: Component, is_healthy: bool) -> list[tuple[str, .
     return [tuple(f"tell {name} {command}" for command in operation) for operation in operations]
 
 
-def trace_instants(world: World) -> list[list[int]]:
+def collect_event_times_from_trace(world: World) -> list[list[int]]:
     """Returns the times of the run's events, grouped by component and type."""
     with tempfile.TemporaryDirectory() as folder:
         path = Path(folder, "trace")
@@ -123,7 +123,7 @@ def choose_time(rng: random.Random, instants: list[list[int]], earliest: int) ->
     return max(earliest, anchor + rng.choice((0, 0, 0, -1, 1, -nearby, -nearby, -nearby, -nearby, nearby)))
 
 
-def choose_episode(rng: random.Random, victim: Component, components: list[Component], length: int) -> tuple[str, ...]:
+def choose_fault_and_repairs(rng: random.Random, victim: Component, components: list[Component], length: int) -> tuple[str, ...]:
     """Returns a fault and its repairs. SIGTERM is frequent, because a process that shuts down goes through the most states."""
     name = victim.name
     if rng.random() < 0.5:
@@ -140,10 +140,10 @@ def schedule_faults(rng: random.Random, system: World, calm_instants: list[list[
         operations = list_operations(victim, is_healthy=not world.episodes)
         is_operation = bool(operations) and rng.random() < 0.5
         length = 8 if is_operation else rng.choice((1, 3, 8, 15))
-        fault, *repairs = rng.choice(operations) if is_operation else choose_episode(rng, victim, components, length)
+        fault, *repairs = rng.choice(operations) if is_operation else choose_fault_and_repairs(rng, victim, components, length)
         # Episodes overlap only if they break different components, and an admin command needs a system that is running.
         earliest = max(earliest, max(repaired.values()) if is_operation else repaired[victim.name])
-        start = choose_time(rng, trace_instants(world) if world.episodes else calm_instants, earliest)
+        start = choose_time(rng, collect_event_times_from_trace(world) if world.episodes else calm_instants, earliest)
         end = start + length * SECOND + rng.choice((0, rng.randrange(SECOND)))
         world = replace(world, episodes=[*world.episodes, [f"at {start}ns {fault}", *(f"at {end}ns {repair}" for repair in repairs)]])
         repaired[victim.name] = end + 1
@@ -157,13 +157,13 @@ def schedule_faults(rng: random.Random, system: World, calm_instants: list[list[
     return Trial(world, repaired_s)
 
 
-def generate_suspects(seed: int, spring: bool) -> Iterator[World]:
+def generate_slowly_recovering_worlds(seed: int, spring: bool) -> Iterator[World]:
     """Tries many schedules of faults on one system, and yields those from which it does not recover at once."""
     rng = random.Random(seed)
     b = Builder(rng, spring)
     add_system(b)
     system = World(seed, [add_client_options(rng, line) for line in b.adds], [])
-    instants = trace_instants(system)
+    instants = collect_event_times_from_trace(system)
     events = run(system.text() + f"run {LAST_FAULT_S}s\n")["events"]
     for _ in range(min(MAX_TRIALS, max(MIN_TRIALS, EVENT_BUDGET // events))):
         # A schedule may be impossible, for example if it pauses an instance that a rollout has just stopped.
@@ -174,7 +174,7 @@ def generate_suspects(seed: int, spring: bool) -> Iterator[World]:
 
 
 def recovers_quickly(trial: Trial) -> bool:
-    """Most trials pass this short run, which spares them the long runs of check_progress."""
+    """Most trials pass this short run, which spares them the long runs of check_clients_and_workers_recover."""
     expects = [f"expect {worker}.done.since > 0" for worker in list_workers(trial.world)]
     for client in trial.world.clients():
         good, bad = ("deliveries", "missed") if is_websocket(client) else ("acked", "failed")
@@ -192,7 +192,7 @@ def list_workers(world: World) -> list[str]:
     return [component.name for component in world.components() if component.kind == "worker"]
 
 
-def check_progress(world: World) -> Iterator[str]:
+def check_clients_and_workers_recover(world: World) -> Iterator[str]:
     """Long after the last repair, every client is served without failures, and every worker that has work does some."""
     before, after = (metrics(run(world.text() + f"run {second}s\n")) for second in (COUNT_FROM_S, COUNT_TO_S))
     for client in world.clients():

@@ -60,7 +60,7 @@ def list_cited_lines(finding):
 
 
 class Scope(unittest.TestCase):
-    def test_every_outcome_states_it(self):
+    def test_every_outcome_states_the_scope_of_the_review(self):
         for files in make_spring_app(), make_spring_app(REDIS + "spring.data.redis.timeout=100ms", Cart=CART), make_spring_app(REDIS, Cart=CART):
             for language, words in ("en", "no other kind of problem"), ("ko", "다른 종류의 문제"):
                 for form in (), ("--markdown", "--all"), ("--json",):
@@ -196,7 +196,7 @@ class Volumes(unittest.TestCase):
 
 
 class Ignored(unittest.TestCase):
-    def test_patterns(self):
+    def test_gitignore_patterns_skip_folders(self):
         folders = ["old", "a/old", "a/b/c", "a/keep", "copy 1", "#x", "v2"]
         files = {f"{folder}/compose.dev.yml": APP for folder in folders} | {"compose.yml": APP}
         for rules, nested, skipped in [

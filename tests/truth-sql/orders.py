@@ -75,7 +75,7 @@ def list_versions(program: Path, path: Path, *shown: str) -> Iterator[Version]:
                 yield Version(path.stem, (*shown, *words, f"{table['compare']}={row['value']}"), row)
 
 
-def list_versions_at_every_level(program: Path, path: Path, workspace: Workspace) -> Iterator[Version]:
+def list_versions_at_every_isolation_level(program: Path, path: Path, workspace: Workspace) -> Iterator[Version]:
     """The lesson has no setting for the database, so a copy of its file gets each database and level."""
     for database, level in itertools.product(DATABASES, LEVELS):
         text, count = re.subn(r"(?m)^add (?:mysql|postgres) (.*)", rf"add {database} \1 transaction_isolation={level}", path.read_text())
@@ -84,7 +84,7 @@ def list_versions_at_every_level(program: Path, path: Path, workspace: Workspace
 
 
 def list_all_versions(program: Path, workspace: Workspace) -> list[Version]:
-    versions = list(list_versions_at_every_level(program, find_lesson_experiment(SQL_LESSON), workspace))
+    versions = list(list_versions_at_every_isolation_level(program, find_lesson_experiment(SQL_LESSON), workspace))
     for path in [*(ROOT / f"lessons/experiments/{name}.lab" for name in ANOMALIES), *map(find_lesson_experiment, REDIS_LESSONS)]:
         versions += list_versions(program, path)
     return versions
@@ -106,7 +106,7 @@ def find_difference(order: Json, replay: Replay) -> str:
     return "" if data == expected else f"the data is {data}, but in the lab {expected}"
 
 
-def is_playable(order: Json) -> bool:
+def can_replay_execution_order(order: Json) -> bool:
     """Besides lines, the replay can let time pass and kill a request. It cannot stage another fault, such as a failover."""
     return all(move["killed"] or not move.get("commands") for move in order["moves"])
 
@@ -135,7 +135,7 @@ def replay_version(version: Version, server: Server, redis: Callable[[], RedisCo
     tally.versions += 1
     runs: dict[str, tuple[str, bool]] = {}
     for order in version.row["played"]:
-        if not is_playable(order):
+        if not can_replay_execution_order(order):
             tally.skipped += 1
             continue
         traffic = describe_traffic(order)

@@ -56,7 +56,7 @@ static bool needs_timeline(const struct explore *explore)
 {
     const struct experiment *experiment = explore->experiment;
     uint32_t actions = bitset_make_single(experiment->action_count) - 1;
-    return !explore_get_picture(explore)->has_time_axis &&
+    return !explore_get_current_picture(explore)->has_time_axis &&
            (experiment->strip != EXPERIMENT_NONE || explore->position.plan.fault_count ||
             (actions & ~experiment->later.actions));
 }
@@ -64,7 +64,7 @@ static bool needs_timeline(const struct explore *explore)
 /* A picture with its own time axis takes the rows of the timeline. */
 static int count_time_axis_rows(const struct explore *explore)
 {
-    return explore_get_picture(explore)->has_time_axis ? 2 : 0;
+    return explore_get_current_picture(explore)->has_time_axis ? 2 : 0;
 }
 
 static void set_preferred_part_heights(int rows[EXPLORE_PARTS], const struct explore *explore,
@@ -89,7 +89,7 @@ static void set_preferred_part_heights(int rows[EXPLORE_PARTS], const struct exp
         rows[EXPLORE_TABLE] = 2 + 2 * values;
     rows[EXPLORE_BUTTON] = canvas->large || canvas->phone ? TAP_ROWS : 1;
     /* A handful of requests has no meaningful p99 or utilization. */
-    bool has_status = !canvas->phone && !explore_get_picture(explore)->has_time_axis;
+    bool has_status = !canvas->phone && !explore_get_current_picture(explore)->has_time_axis;
     rows[EXPLORE_STATUS] = has_status ? status_bar_line_rows(canvas, 1) + canvas->large : 0;
     rows[EXPLORE_BUTTON_GAP] = !canvas->phone && (!canvas->large || !has_status);
 }
@@ -146,7 +146,7 @@ void explore_format_caption(struct text *to, const struct model *model, const st
                 caption.detail);
 }
 
-static void draw_live_picture(struct stage *stage, struct canvas *canvas, struct rect area)
+static void draw_stage_picture_in_area(struct stage *stage, struct canvas *canvas, struct rect area)
 {
     struct canvas part;
     if (!ui_part_begin(&part, canvas, area))
@@ -190,7 +190,7 @@ void explore_draw_preview(const struct model *model, struct canvas *canvas)
     const struct stepper *stepper = explore_get_state(model)->stepper;
     if (stepper && !stepper->error.id)
         stepper_draw_requests(model, canvas, ui_whole(canvas), NULL);
-    else if (explore_fill_picture_stage(&stage, model))
+    else if (explore_prepare_stage_from_snapshot(&stage, model))
         picture_draw_stage(&stage, canvas);
 }
 
@@ -215,8 +215,8 @@ void explore_draw(const struct model *model, struct canvas *canvas, struct rect 
     struct explore_columns columns = explore_lay_out_columns(model, canvas, body);
 
     ui_paragraph(canvas, areas[EXPLORE_CAPTION], 0, STYLE_TEXT, caption);
-    if (explore_fill_picture_stage(&stage, model)) {
-        draw_live_picture(&stage, canvas, areas[EXPLORE_PICTURE]);
+    if (explore_prepare_stage_from_snapshot(&stage, model)) {
+        draw_stage_picture_in_area(&stage, canvas, areas[EXPLORE_PICTURE]);
         if (rows[EXPLORE_STATUS])
             draw_explore_status_bar(&stage, canvas, areas[EXPLORE_STATUS]);
     }

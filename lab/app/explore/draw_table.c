@@ -53,7 +53,7 @@ struct explore_columns explore_lay_out_columns(const struct model *model,
                                        value, model->language);
             labels = ui_max(labels, ui_width(label));
         }
-        for (int i = explore_list_measures(explore, tab, measures); i-- > 0;)
+        for (int i = explore_list_visible_metrics(explore, tab, measures); i-- > 0;)
             width +=
                 gap + ui_max(FIGURE_COLUMNS,
                              ui_width(experiment->measures[measures[i]].label.in[model->language]));
@@ -124,13 +124,13 @@ static void build_table_view(struct table_view *view, const struct model *model,
                                 .columns = columns,
                                 .line_count = explore_list_values(explore, values),
                                 .has_strips = columns->has_strips};
-    view->measure_count = explore_list_measures(explore, position->tab, view->measures);
+    view->measure_count = explore_list_visible_metrics(explore, position->tab, view->measures);
     for (int i = 0; i < view->line_count; i++) {
         struct table_line *line = &view->lines[i];
         bool is_selected = values[i] == position->plan.values[position->tab];
         line->value = values[i];
-        if (!explore_is_value_withheld(explore, values[i]) && !(is_selected && is_early))
-            line->row = explore_get_row(explore, values[i]);
+        if (!explore_is_result_hidden_by_tour(explore, values[i]) && !(is_selected && is_early))
+            line->row = explore_find_table_row_for_value(explore, values[i]);
         explore_append_value_label(&TEXT(line->label), explore->experiment, &position->plan,
                                    position->tab, values[i], model->language);
         view->selected = is_selected ? i : view->selected;
@@ -207,7 +207,7 @@ static void draw_row_state(const struct table_view *view, struct canvas *canvas,
         text_printf(&TEXT(progress), tr(view->language, "running %u%%", "실행 중 %u%%"),
                     (unsigned)(row->now_ns / (row->end_ns / 100)));
     int end = view->columns->figures_end;
-    if (explore_is_value_withheld(view->explore, line->value))
+    if (explore_is_result_hidden_by_tour(view->explore, line->value))
         ui_right(canvas, screen_row, view->ends[0], STYLE_TEXT, UI_HIDDEN);
     else if (row && row->state == EXPLORE_ROW_DONE)
         ui_right(canvas, screen_row, view->ends[0], STYLE_BAD, tr(view->language, "error", "오류"));

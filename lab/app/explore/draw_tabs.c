@@ -38,7 +38,7 @@ static void build_tab_strip(struct tab_strip *tabs, const struct model *model)
 }
 
 /* The real spelling of a value would distract from a tour, so it appears afterwards. */
-static const char *get_real_config_text(const struct explore *explore)
+static const char *get_config_syntax_of_selected_value(const struct explore *explore)
 {
     int tab = explore->position.tab;
     const struct experiment_control *control = &explore->experiment->controls[tab];
@@ -72,7 +72,7 @@ static void draw_phone_tab(const struct model *model, struct canvas *canvas, str
     column = ui_printf(canvas, area.row, column + 1, 0, STYLE_TEXT,
                        UI_YOU("›") " " UI_MUTED("%d/%d"), tabs->selected + 1, tabs->count);
     ui_right(canvas, area.row, end - 1, STYLE_CODE,
-             UI_FIT(end - column - 3, get_real_config_text(explore)));
+             UI_FIT(end - column - 3, get_config_syntax_of_selected_value(explore)));
     canvas_spot(canvas, area.row - 1, 0, TAP_ROWS, TAP_COLUMNS,
                 get_tab_arrow_click_target(model, -1));
     canvas_spot(canvas, area.row - 1, TAP_COLUMNS, TAP_ROWS, end - TAP_COLUMNS,
@@ -118,6 +118,7 @@ void explore_draw_tabs(const struct model *model, struct canvas *canvas, struct 
         canvas_spot(canvas, area.row, right - 2, 2, 2, get_tab_arrow_click_target(model, 1));
     } else {
         ui_right(canvas, area.row, right - 1, STYLE_CODE,
-                 UI_FIT(right - 1 - column, get_real_config_text(explore_get_state(model))));
+                 UI_FIT(right - 1 - column,
+                        get_config_syntax_of_selected_value(explore_get_state(model))));
     }
 }

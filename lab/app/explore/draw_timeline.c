@@ -58,7 +58,7 @@ static enum style get_column_style(const struct explore *explore, const struct l
     if (!plan->fault_count || time_ns <= plan->faults[0].time_ns ||
         !(was_system_down_at(history, time_ns) || was_system_down_at(history, time_ns + SECOND_NS)))
         return STYLE_FLOW;
-    return explore_strip_shows_writes_at_risk(explore->experiment) ? STYLE_MUTED : STYLE_BAD;
+    return explore_sparkline_shows_writes_at_risk(explore->experiment) ? STYLE_MUTED : STYLE_BAD;
 }
 
 /* The faults come first, because their labels matter more. */

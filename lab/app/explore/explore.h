@@ -111,17 +111,18 @@ const struct experiment_stop *explore_get_tour_stop(const struct explore *explor
 /* These list indexes in the order of the file, and return their number. */
 int explore_list_tabs(const struct explore *explore, int tabs[EXPERIMENT_CONTROLS]);
 int explore_list_values(const struct explore *explore, int values[EXPERIMENT_VALUES]);
-int explore_list_measures(const struct explore *explore, int tab,
-                          int measures[EXPERIMENT_MEASURES]);
+int explore_list_visible_metrics(const struct explore *explore, int tab,
+                                 int measures[EXPERIMENT_MEASURES]);
 bool explore_is_action_visible(const struct explore *explore, int action);
 bool explore_is_action_available(const struct explore *explore,
                                  int action); /* It can happen now. */
 /* Whether the tour's next button reveals this value of the selected setting. */
-bool explore_is_value_withheld(const struct explore *explore, int value);
+bool explore_is_result_hidden_by_tour(const struct explore *explore, int value);
 /* The row of a value of the selected setting, or of the present plan. Either may be NULL. */
-const struct explore_row *explore_get_row(const struct explore *explore, int value);
+const struct explore_row *explore_find_table_row_for_value(const struct explore *explore,
+                                                           int value);
 const struct explore_row *explore_get_selected_row(const struct explore *explore);
-const struct picture *explore_get_picture(const struct explore *explore);
+const struct picture *explore_get_current_picture(const struct explore *explore);
 uint64_t explore_get_timeline_end_ns(const struct explore *explore);
 
 struct explore_step {
@@ -138,7 +139,7 @@ struct explore_step {
 };
 struct explore_step explore_get_next_step(const struct explore *explore);
 /* Returns the entry after `current`, or EXPERIMENT_NONE if that is the last one. */
-int explore_find_next_entry(const int *list, int count, int current);
+int explore_find_next_int_in_list(const int *list, int count, int current);
 
 /* --- Words (text.c) --------------------------------------------------------------------------- */
 
@@ -177,7 +178,7 @@ int explore_list_buttons(const struct model *model, struct ui_button buttons[EXP
 /* The stepper's table of keys has these too. */
 void explore_cycle_tab(struct model *model, int by);
 bool explore_is_phone_sized(const struct model *model);
-enum listing explore_get_optional_key_listing(const struct model *model);
+enum listing explore_get_optional_key_hint_placement(const struct model *model);
 bool explore_can_undo(const struct model *model);
 bool explore_can_start_tour(const struct model *model);
 void explore_start_tour(struct model *model);
@@ -193,7 +194,7 @@ unsigned explore_list_menu_items(const struct model *model, struct action rows[M
 /* --- Links and the sandbox (share.c) ---------------------------------------------------------- */
 
 /* Appends the address without its `#`. Returns false if no name finds the experiment again. */
-bool explore_append_address(struct text *to, const struct explore *explore);
+bool explore_append_url_parameters(struct text *to, const struct explore *explore);
 /* `*control` receives the setting that the word changes, or EXPERIMENT_NONE. */
 bool explore_apply_argument(struct explore_position *position, const struct experiment *experiment,
                             const char *word, int *control, struct error *error);
@@ -213,7 +214,7 @@ void explore_draw(const struct model *model, struct canvas *canvas, struct rect 
 /* Draws only the picture, for home's card. */
 void explore_draw_preview(const struct model *model, struct canvas *canvas);
 /* Returns false before the first frame, and for the stepper. */
-bool explore_fill_picture_stage(struct stage *stage, const struct model *model);
+bool explore_prepare_stage_from_snapshot(struct stage *stage, const struct model *model);
 
 /* Appends the selected setting, then the other changed settings and the faults, on one line. */
 void explore_append_heading(struct text *to, const struct explore *explore, enum language language);

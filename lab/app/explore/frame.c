@@ -9,17 +9,17 @@ static int64_t find_max_writes_at_risk(const struct explore *explore)
     const struct experiment *experiment = explore->experiment;
     int tab = explore->position.tab;
     int64_t max = 0;
-    if (tab == EXPERIMENT_NONE || !explore_strip_shows_writes_at_risk(experiment))
+    if (tab == EXPERIMENT_NONE || !explore_sparkline_shows_writes_at_risk(experiment))
         return 0;
     for (int i = 0; i < experiment->controls[tab].value_count; i++) {
-        const struct explore_row *row = explore_get_row(explore, i);
+        const struct explore_row *row = explore_find_table_row_for_value(explore, i);
         for (int k = 0; explore_row_has_figures(row) && k < row->sample_count; k++)
             max = row->samples[k] > max ? row->samples[k] : max;
     }
     return max;
 }
 
-bool explore_fill_picture_stage(struct stage *stage, const struct model *model)
+bool explore_prepare_stage_from_snapshot(struct stage *stage, const struct model *model)
 {
     const struct explore *explore = explore_get_state(model);
     const struct playback *playback = &explore->playback;
@@ -30,7 +30,7 @@ bool explore_fill_picture_stage(struct stage *stage, const struct model *model)
         return false;
     trial_snapshot_show(snapshot, stage);
     const struct part *client = look_user(&snapshot->look);
-    stage->picture = explore_get_picture(explore);
+    stage->picture = explore_get_current_picture(explore);
     stage->unit = stage->picture->unit                            ? stage->picture->unit
                   : client && strcmp(client->name, "orders") == 0 ? "orders"
                   : figures_users_write(&snapshot->look)          ? "writes"

@@ -69,7 +69,7 @@ static void ask_for_number(struct model *model)
 
 /* --- Values and tabs -------------------------------------------------------------------------- */
 
-static int find_adjacent_entry(const int *list, int count, int current, int by)
+static int find_adjacent_int_in_list(const int *list, int count, int current, int by)
 {
     int index = 0;
     while (index + 1 < count && list[index] != current)
@@ -99,8 +99,8 @@ void explore_select_adjacent_value(struct model *model, int by)
     }
     int values[EXPERIMENT_VALUES], count = explore_list_values(explore_get_state(model), values);
     if (count)
-        select_value(model,
-                     find_adjacent_entry(values, count, position->plan.values[position->tab], by));
+        select_value(model, find_adjacent_int_in_list(values, count,
+                                                      position->plan.values[position->tab], by));
 }
 
 void explore_cycle_tab(struct model *model, int by)
@@ -113,7 +113,7 @@ void explore_cycle_tab(struct model *model, int by)
         explore_select_tab(model, tabs[(index + by + count) % count]);
 }
 
-static bool has_other_values(const struct model *model)
+static bool has_multiple_setting_values(const struct model *model)
 {
     return explore_list_values(explore_get_state(model), (int[EXPERIMENT_VALUES]){0}) > 1;
 }
@@ -128,8 +128,8 @@ static bool has_other_tabs(const struct model *model)
 static unsigned count_picture_items(const struct model *model)
 {
     static struct stage stage; /* It is too large for the stack. */
-    const struct picture *picture = explore_get_picture(explore_get_state(model));
-    return picture->count_items && explore_fill_picture_stage(&stage, model)
+    const struct picture *picture = explore_get_current_picture(explore_get_state(model));
+    return picture->count_items && explore_prepare_stage_from_snapshot(&stage, model)
                ? picture->count_items(&stage)
                : 0;
 }
@@ -295,11 +295,12 @@ static const char *get_playback_key_label(const struct model *model, uint32_t sc
     (void)scroll_most;
     if (explore->playback.is_playing)
         return tr(model->language, "pause", "일시 정지");
-    return explore_get_picture(explore)->has_time_axis ? tr(model->language, "play", "재생") : NULL;
+    return explore_get_current_picture(explore)->has_time_axis ? tr(model->language, "play", "재생")
+                                                               : NULL;
 }
 
 /* A tour keeps the key line short. Everything is still in the help. */
-enum listing explore_get_optional_key_listing(const struct model *model)
+enum listing explore_get_optional_key_hint_placement(const struct model *model)
 {
     return explore_is_touring(explore_get_state(model)) ? IN_HELP : IF_ROOM;
 }
@@ -319,7 +320,7 @@ bool explore_has_next_step(const struct model *model)
     return explore_get_state(model)->host->go_next != NULL;
 }
 
-static enum listing get_skip_key_listing(const struct model *model)
+static enum listing get_skip_key_hint_placement(const struct model *model)
 {
     return explore_get_next_step(explore_get_state(model)).kind == EXPLORE_LEAVE ? IN_HELP
                                                                                  : ON_LINE;
@@ -361,7 +362,7 @@ unsigned explore_list_menu_items(const struct model *model, struct action rows[M
     if (explore_can_undo(model))
         rows[count++] = (struct action){"u", .words = {"Undo", "되돌리기"}};
     rows[count++] = (struct action){"y", .words = {"Copy a link", "링크 복사"}};
-    if (explore_has_next_step(model) && get_skip_key_listing(model) == ON_LINE)
+    if (explore_has_next_step(model) && get_skip_key_hint_placement(model) == ON_LINE)
         rows[count++] =
             (struct action){"]", .words = {"Skip to the question", "질문으로 건너뛰기"}};
     return count;
@@ -381,7 +382,7 @@ static const struct action live_picture_keys[] = {
      .by = 1,
      .second = 'j',
      .shown = "↑↓",
-     .useful = has_other_values},
+     .useful = has_multiple_setting_values},
     {"Up", UNLISTED, .step = screen_step, .by = -1, .second = 'k'},
     {"->",
      ON_LINE,
@@ -405,26 +406,26 @@ static const struct action live_picture_keys[] = {
      {"skip to the question", "질문으로 건너뛰기"},
      .call = explore_skip_to_next_step,
      .here = explore_has_next_step,
-     .listed = get_skip_key_listing},
+     .listed = get_skip_key_hint_placement},
     {.also = no_keys, .also_listed_by = list_experiment_keys},
     {"Space",
      IF_ROOM,
      {"play on", "계속 실행"},
      .call = explore_toggle_playback,
      .says = get_playback_key_label,
-     .listed = explore_get_optional_key_listing,
+     .listed = explore_get_optional_key_hint_placement,
      .group = KEYS_TIME},
     {"y",
      IF_ROOM,
      {"copy a link", "링크 복사"},
      .call = explore_copy_link,
-     .listed = explore_get_optional_key_listing},
+     .listed = explore_get_optional_key_hint_placement},
     {"s",
      IF_ROOM,
      {"sandbox", "샌드박스"},
      .call = explore_open_sandbox,
      .here = is_wide_enough_for_sandbox,
-     .listed = explore_get_optional_key_listing},
+     .listed = explore_get_optional_key_hint_placement},
     {"u", IN_HELP, {"undo", "되돌리기"}, .call = explore_undo, .here = explore_can_undo},
     {":", UNLISTED, .act = forward_key_to_sandbox, .second = ';'},
     {"M",

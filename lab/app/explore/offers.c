@@ -50,7 +50,8 @@ int explore_list_values(const struct explore *explore, int values[EXPERIMENT_VAL
     return count;
 }
 
-int explore_list_measures(const struct explore *explore, int tab, int measures[EXPERIMENT_MEASURES])
+int explore_list_visible_metrics(const struct explore *explore, int tab,
+                                 int measures[EXPERIMENT_MEASURES])
 {
     const struct experiment *experiment = explore->experiment;
     int count = 0;
@@ -62,7 +63,7 @@ int explore_list_measures(const struct explore *explore, int tab, int measures[E
     return count;
 }
 
-bool explore_is_value_withheld(const struct explore *explore, int value)
+bool explore_is_result_hidden_by_tour(const struct explore *explore, int value)
 {
     int tab = explore->position.tab;
     if (!explore_is_touring(explore) || value == explore->position.plan.values[tab])
@@ -88,7 +89,7 @@ bool explore_is_action_available(const struct explore *explore, int action)
            playback_allows_action(&explore->playback, action);
 }
 
-const struct explore_row *explore_get_row(const struct explore *explore, int value)
+const struct explore_row *explore_find_table_row_for_value(const struct explore *explore, int value)
 {
     struct experiment_plan plan = explore->position.plan;
     plan.values[explore->position.tab] = (uint8_t)value;
@@ -100,13 +101,13 @@ const struct explore_row *explore_get_selected_row(const struct explore *explore
     return explore_rows_find(&explore->rows, &explore->position.plan);
 }
 
-const struct picture *explore_get_picture(const struct explore *explore)
+const struct picture *explore_get_current_picture(const struct explore *explore)
 {
     const struct explore_position *position = &explore->position;
     bool keeps_tour_view = position->stop != EXPERIMENT_NONE && explore->tour->view;
-    return picture_named(keeps_tour_view
-                             ? explore->tour->view
-                             : plan_get_view(explore->experiment, &position->plan, position->tab));
+    return picture_named(keeps_tour_view ? explore->tour->view
+                                         : plan_get_picture_name(explore->experiment,
+                                                                 &position->plan, position->tab));
 }
 
 uint64_t explore_get_timeline_end_ns(const struct explore *explore)
@@ -114,7 +115,7 @@ uint64_t explore_get_timeline_end_ns(const struct explore *explore)
     const struct experiment *experiment = explore->experiment;
     const struct explore_row *row = explore_get_selected_row(explore);
     uint64_t end_ns = plan_get_end_ns(experiment, &explore->position.plan);
-    if (explore_get_picture(explore)->has_time_axis)
+    if (explore_get_current_picture(explore)->has_time_axis)
         return explore_row_has_figures(row) && row->last_request_ns ? row->last_request_ns : end_ns;
     uint64_t step_ns = max_u64(1, experiment->length_ns / TIMELINE_STEPS);
     end_ns = max_u64(end_ns, playback_get_clock_ns(&explore->playback));
@@ -123,7 +124,7 @@ uint64_t explore_get_timeline_end_ns(const struct explore *explore)
 
 /* --- The main button -------------------------------------------------------------------------- */
 
-int explore_find_next_entry(const int *list, int count, int current)
+int explore_find_next_int_in_list(const int *list, int count, int current)
 {
     for (int i = 0; i + 1 < count; i++)
         if (list[i] == current)
@@ -151,10 +152,10 @@ struct explore_step explore_get_next_step(const struct explore *explore)
     if (value_count && experiment->controls[position->tab].values[values[value_count - 1]].is_typed)
         value_count--;
     int tab_count = explore_list_tabs(explore, tabs);
-    int value = value_count ? explore_find_next_entry(values, value_count,
-                                                      position->plan.values[position->tab])
+    int value = value_count ? explore_find_next_int_in_list(values, value_count,
+                                                            position->plan.values[position->tab])
                             : EXPERIMENT_NONE;
-    int tab = explore_find_next_entry(tabs, tab_count, position->tab);
+    int tab = explore_find_next_int_in_list(tabs, tab_count, position->tab);
     if (value != EXPERIMENT_NONE)
         return (struct explore_step){EXPLORE_NEXT_VALUE, value};
     if (explore->host->go_next)

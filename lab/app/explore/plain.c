@@ -27,10 +27,10 @@ static void append_table_cell(struct text *to, const struct explore *explore, in
     else if (measure == EXPERIMENT_NONE)
         explore_append_value_label(&cell, experiment, &explore->position.plan, tab, value,
                                    language);
-    else if (explore_is_value_withheld(explore, value))
+    else if (explore_is_result_hidden_by_tour(explore, value))
         text_add(&cell, "?");
     else
-        explore_append_figure(&cell, experiment, explore_get_row(explore, value),
+        explore_append_figure(&cell, experiment, explore_find_table_row_for_value(explore, value),
                               experiment->measures[measure].probe, language);
     lesson_plain(to, styled, styled + cell.used);
 }
@@ -38,11 +38,11 @@ static void append_table_cell(struct text *to, const struct explore *explore, in
 static void append_row_note(struct text *to, const struct explore *explore, int value,
                             enum language language)
 {
-    const struct explore_row *row = explore_get_row(explore, value);
+    const struct explore_row *row = explore_find_table_row_for_value(explore, value);
     char note[EXPLORE_TEXT_BYTES] = "";
     if (row && row->result.error.id)
         experiment_append_error(&TEXT(note), explore->experiment, &row->result.error, language);
-    else if (!explore_is_value_withheld(explore, value))
+    else if (!explore_is_result_hidden_by_tour(explore, value))
         explore_append_skipped_faults(&TEXT(note), explore->experiment, row, language);
     if (note[0])
         text_printf(to, "   (%s)", note);
@@ -59,8 +59,9 @@ void explore_append_table(struct text *to, const struct explore *explore, enum l
     if (explore->stepper || position->tab == EXPERIMENT_NONE)
         return;
     int lines = 1 + explore_list_values(explore, values + 1);
-    int columns = 1 + explore_list_measures(explore, position->tab, measures + 1);
-    if (values[lines - 1] != EXPERIMENT_NONE && !explore_get_row(explore, values[lines - 1]))
+    int columns = 1 + explore_list_visible_metrics(explore, position->tab, measures + 1);
+    if (values[lines - 1] != EXPERIMENT_NONE &&
+        !explore_find_table_row_for_value(explore, values[lines - 1]))
         lines--; /* It is a typed value without a number. */
     char cells[1 + EXPERIMENT_VALUES][1 + EXPERIMENT_VISIBLE_MEASURES][EXPLORE_LABEL_BYTES];
     for (int line = 0; line < lines; line++)
@@ -170,7 +171,7 @@ static void print_explore_state(struct model *model, bool lists_choices)
     struct explore *explore = explore_get_state(model);
     char words[TABLE_BYTES] = "\n", run[LINE_BYTES] = "";
     struct text text = {words, sizeof words, 1, false};
-    while (explore_rows_compute_slice(&explore->rows))
+    while (explore_rows_simulate_time_slice(&explore->rows))
         continue;
     plan_append_settings_and_faults(&TEXT(run), explore->experiment, &explore->position.plan, ' ');
     if (run[0])
@@ -188,7 +189,7 @@ static void add_fault_at_end_of_run(struct model *model, int action)
     const struct explore *explore = explore_get_state(model);
     struct explore_position next = explore->position;
     uint64_t time_ns = plan_get_end_ns(explore->experiment, &next.plan);
-    if (explore_get_picture(explore)->has_time_axis)
+    if (explore_get_current_picture(explore)->has_time_axis)
         time_ns = 0;
     if (time_ns <= explore->experiment->length_ns && plan_add_fault(&next.plan, action, time_ns))
         explore_move_to_position(model, &next);

@@ -35,14 +35,14 @@ static void capture_playback_frame(struct playback *playback)
     playback->since_frame_ns = 0;
 }
 
-static void snapshot_if_worst_moment(void *user)
+static void take_snapshot_if_fault_impact_peaks(void *user)
 {
     struct playback *playback = user;
     const struct experiment *experiment = playback->experiment;
     uint64_t from_ns =
         get_last_fault_ns(&playback->plan) + min_u64(WORST_DELAY_NS, experiment->settle_ns / 2);
     if (!playback->plan.fault_count || get_session_time_ns(playback) < from_ns ||
-        !trial_worker_is_at_worst(&playback->worker, 0, from_ns))
+        !trial_worker_is_at_peak_fault_impact(&playback->worker, 0, from_ns))
         return;
     trial_worker_take_snapshot(&playback->worker, 0);
     playback->has_worst = true;
@@ -117,7 +117,7 @@ static void open_playback_session(struct playback *playback)
     playback->worker = (struct trial_worker){.recordings = &playback->worst,
                                              .records = playback->records,
                                              .owner = playback,
-                                             .on_sample = snapshot_if_worst_moment};
+                                             .on_sample = take_snapshot_if_fault_impact_peaks};
     bool opened = experiment_run_open(&playback->run, playback->experiment, &playback->plan,
                                       trial_worker_make_options(&playback->worker));
     playback->worker.session = playback->run.session;

@@ -23,7 +23,7 @@ struct row_worker {
 
 /* --- The strip -------------------------------------------------------------------------------- */
 
-static void sample_strip_metric(void *user)
+static void sample_sparkline_metric(void *user)
 {
     struct row_worker *worker = user;
     const struct experiment *experiment = worker->run.experiment;
@@ -79,19 +79,19 @@ static void mark_degraded_samples(struct explore_row *row, bool more_is_better)
             more_is_better ? row->samples[i] < usual / 2 : row->samples[i] / 2 > usual;
 }
 
-bool explore_strip_shows_writes_at_risk(const struct experiment *experiment)
+bool explore_sparkline_shows_writes_at_risk(const struct experiment *experiment)
 {
     return experiment->strip != EXPERIMENT_NONE &&
            (metric_name_of(experiment->probes[experiment->strip].metric).flags & METRIC_AT_RISK);
 }
 
-static void mark_destroyed_samples(struct row_worker *worker)
+static void mark_samples_affected_by_fault(struct row_worker *worker)
 {
     const struct experiment *experiment = worker->run.experiment;
     if (experiment->strip == EXPERIMENT_NONE || !worker->row->plan.fault_count)
         return;
     struct metric_name metric = metric_name_of(experiment->probes[experiment->strip].metric);
-    if (explore_strip_shows_writes_at_risk(experiment))
+    if (explore_sparkline_shows_writes_at_risk(experiment))
         mark_lost_writes(worker);
     else
         mark_degraded_samples(worker->row, metric.sense == SENSE_BENEFIT);
@@ -116,8 +116,9 @@ static bool start_next_queued_row(void *table, void *state, uint64_t index)
 static bool open_row_session(const struct experiment *experiment, struct row_worker *worker)
 {
     struct explore_row *row = worker->row;
-    worker->trial = (struct trial_worker){
-        .owner = worker, .on_sample = sample_strip_metric, .on_record = record_request_end_time};
+    worker->trial = (struct trial_worker){.owner = worker,
+                                          .on_sample = sample_sparkline_metric,
+                                          .on_record = record_request_end_time};
     struct session_options options = trial_worker_make_options(&worker->trial);
     row->sample_ns = (row->end_ns / EXPLORE_ROW_SAMPLES / SAMPLE_UNIT_NS + 1) * SAMPLE_UNIT_NS;
     options.sample_ns = experiment->strip == EXPERIMENT_NONE ? 0 : row->sample_ns;
@@ -168,7 +169,7 @@ static bool store_row_result(void *table, void *state)
     experiment_run_measure_results(&worker->run);
     worker->row->result = worker->run.result;
     if (!worker->run.result.error.id)
-        mark_destroyed_samples(worker);
+        mark_samples_affected_by_fault(worker);
     worker->row->state = EXPLORE_ROW_DONE;
     release_row_worker(worker);
     return true;
@@ -205,8 +206,8 @@ static struct explore_row *find_or_add_cached_row(struct explore_rows *rows,
 
 /* The runs continue only if all of them are still wanted. They also yield to the first plan's row,
  * which is what the headline waits for. */
-static bool can_keep_current_runs(const struct explore_rows *rows,
-                                  const struct experiment_plan *plans, int count)
+static bool can_keep_running_simulations(const struct explore_rows *rows,
+                                         const struct experiment_plan *plans, int count)
 {
     const struct explore_row *first = count ? explore_rows_find(rows, plans) : NULL;
     if (!first || first->state == EXPLORE_ROW_QUEUED)
@@ -222,20 +223,20 @@ static bool can_keep_current_runs(const struct explore_rows *rows,
     return true;
 }
 
-void explore_rows_request(struct explore_rows *rows, const struct experiment *experiment,
-                          const struct experiment_plan *plans, int count)
+void explore_rows_queue_simulations(struct explore_rows *rows, const struct experiment *experiment,
+                                    const struct experiment_plan *plans, int count)
 {
     assert(count <= EXPLORE_WANTED_ROWS && (!rows->experiment || rows->experiment == experiment));
     rows->experiment = experiment;
-    if (!can_keep_current_runs(rows, plans, count))
+    if (!can_keep_running_simulations(rows, plans, count))
         trials_cancel_runs(&rows->runner);
     rows->wanted_count = 0;
     for (int i = 0; i < count; i++)
-        if (plan_is_complete(experiment, &plans[i]))
+        if (plan_has_all_typed_numbers(experiment, &plans[i]))
             rows->wanted[rows->wanted_count++] = find_or_add_cached_row(rows, &plans[i]);
 }
 
-bool explore_rows_are_busy(const struct explore_rows *rows)
+bool explore_has_unfinished_table_rows(const struct explore_rows *rows)
 {
     for (int i = 0; i < rows->wanted_count; i++)
         if (rows->wanted[i]->state != EXPLORE_ROW_DONE)
@@ -243,15 +244,15 @@ bool explore_rows_are_busy(const struct explore_rows *rows)
     return false;
 }
 
-bool explore_rows_compute_slice(struct explore_rows *rows)
+bool explore_rows_simulate_time_slice(struct explore_rows *rows)
 {
     static const struct runner_ops ops = {.worker_bytes = sizeof(struct row_worker),
                                           .start = start_next_queued_row,
                                           .step = advance_row_run,
                                           .finish = store_row_result,
                                           .release = release_row_worker};
-    return explore_rows_are_busy(rows) &&
-           trials_run_slice(&rows->runner, &ops, rows, MAX_WORKERS, TRIALS_USE_CORES);
+    return explore_has_unfinished_table_rows(rows) &&
+           trials_run_for_time_slice(&rows->runner, &ops, rows, MAX_WORKERS, TRIALS_USE_CORES);
 }
 
 void explore_rows_clear(struct explore_rows *rows)

@@ -38,18 +38,18 @@ struct explore_rows {
 
 /* Makes these the rows to compute, the first one first, and cancels the runs if one is not among
  * them. Plans with a typed value that has no number are left out. */
-void explore_rows_request(struct explore_rows *rows, const struct experiment *experiment,
-                          const struct experiment_plan *plans, int count);
+void explore_rows_queue_simulations(struct explore_rows *rows, const struct experiment *experiment,
+                                    const struct experiment_plan *plans, int count);
 /* Returns NULL if the row has not been requested. */
 const struct explore_row *explore_rows_find(const struct explore_rows *rows,
                                             const struct experiment_plan *plan);
-bool explore_rows_are_busy(const struct explore_rows *rows);
+bool explore_has_unfinished_table_rows(const struct explore_rows *rows);
 /* Does a few milliseconds of work, and returns false if all requested rows were done already. */
-bool explore_rows_compute_slice(struct explore_rows *rows);
+bool explore_rows_simulate_time_slice(struct explore_rows *rows);
 void explore_rows_clear(struct explore_rows *rows);
 
 /* Whether the strip counts writes at risk, of which red marks those that a fault destroyed. */
-bool explore_strip_shows_writes_at_risk(const struct experiment *experiment);
+bool explore_sparkline_shows_writes_at_risk(const struct experiment *experiment);
 
 static inline bool explore_row_has_figures(const struct explore_row *row)
 {

@@ -31,7 +31,7 @@ static void append_position_arguments(struct text *to, const struct explore *exp
     if (!explore->position.order[0] || explore->position.uses_edits)
         return;
     text_printf(to, "%c" ORDER_WORD, separator);
-    stepper_append_order(to, explore->position.order);
+    stepper_append_execution_order(to, explore->position.order);
 }
 
 bool explore_parse_position(struct explore_position *position, const struct experiment *experiment,
@@ -63,7 +63,7 @@ bool explore_parse_position(struct explore_position *position, const struct expe
     return true;
 }
 
-bool explore_append_address(struct text *to, const struct explore *explore)
+bool explore_append_url_parameters(struct text *to, const struct explore *explore)
 {
     const struct experiment *experiment = explore->experiment;
     if (!experiment->is_built_in)
@@ -97,7 +97,7 @@ static void append_explore_file_command(struct text *to, const struct explore *e
 bool explore_append_link(struct text *to, const struct explore *explore)
 {
     char address[2 * PLACE_BYTES] = "";
-    if (explore_append_address(&TEXT(address), explore))
+    if (explore_append_url_parameters(&TEXT(address), explore))
         return for_chat_append_link(to, address);
     append_explore_file_command(to, explore);
     return false;
@@ -117,7 +117,7 @@ void explore_copy_link(struct model *model)
                       explore->position.edits);
         return;
     }
-    if (explore_append_address(&text, explore)) {
+    if (explore_append_url_parameters(&text, explore)) {
         for_chat_link(model,
                       tr(model->language, "This opens the same settings and faults.",
                          "같은 설정과 장애로 실험을 엽니다."),
@@ -134,8 +134,8 @@ void explore_copy_link(struct model *model)
 static struct kept_picture capture_picture_for_sandbox(const struct model *model)
 {
     static struct stage stage; /* It is too large for the stack. */
-    explore_fill_picture_stage(&stage, model);
-    return (struct kept_picture){explore_get_picture(explore_get_state(model)), stage.unit,
+    explore_prepare_stage_from_snapshot(&stage, model);
+    return (struct kept_picture){explore_get_current_picture(explore_get_state(model)), stage.unit,
                                  .exploring = true, stage.span_ns, stage.max_at_risk};
 }
 

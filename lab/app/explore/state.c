@@ -18,8 +18,9 @@ struct explore *explore_get_state(const struct model *model)
 
 /* --- The rows --------------------------------------------------------------------------------- */
 
-static int add_plan_for_each_value(struct experiment_plan *plans, const struct explore *explore,
-                                   int control, uint32_t values)
+static int make_run_plan_per_setting_value(struct experiment_plan *plans,
+                                           const struct explore *explore, int control,
+                                           uint32_t values)
 {
     int count = 0;
     for (int i = 0; i < explore->experiment->controls[control].value_count; i++) {
@@ -38,25 +39,26 @@ void explore_request_rows(struct explore *explore)
     int tab = explore->is_preview ? EXPERIMENT_NONE : explore->position.tab, count = 1;
     /* A stop's sentence may quote the rows of its setting, whichever tab is selected. */
     if (tab != EXPERIMENT_NONE && stop && stop->tab != EXPERIMENT_NONE)
-        count += add_plan_for_each_value(plans + count, explore, stop->tab,
-                                         stop->shown.values[stop->tab]);
+        count += make_run_plan_per_setting_value(plans + count, explore, stop->tab,
+                                                 stop->shown.values[stop->tab]);
     /* The rows that a tour has not reached yet keep the picture's scale steady. */
     if (tab != EXPERIMENT_NONE)
-        count += add_plan_for_each_value(plans + count, explore, tab,
-                                         ~(uint32_t)explore->hidden.values[tab]);
-    bool needs_rows = !explore->is_preview || explore_get_picture(explore)->has_time_axis;
-    explore_rows_request(&explore->rows, explore->experiment, plans, needs_rows ? count : 0);
+        count += make_run_plan_per_setting_value(plans + count, explore, tab,
+                                                 ~(uint32_t)explore->hidden.values[tab]);
+    bool needs_rows = !explore->is_preview || explore_get_current_picture(explore)->has_time_axis;
+    explore_rows_queue_simulations(&explore->rows, explore->experiment, plans,
+                                   needs_rows ? count : 0);
 }
 
 /* --- The live run ----------------------------------------------------------------------------- */
 
-static struct playback_course get_playback_course(const struct explore *explore)
+static struct playback_course choose_playback_speed_and_end(const struct explore *explore)
 {
     const struct experiment *experiment = explore->experiment;
     const struct experiment_plan *plan = &explore->position.plan;
     const struct experiment_stop *stop = explore_get_tour_stop(explore);
     double speed = (double)experiment->speed / 1000;
-    if (explore_get_picture(explore)->has_time_axis) {
+    if (explore_get_current_picture(explore)->has_time_axis) {
         const struct explore_row *row = explore_get_selected_row(explore);
         if (!row || row->state != EXPLORE_ROW_DONE) /* Its length is not known yet. */
             return (struct playback_course){TIME_NEVER, 0, PLAYBACK_HOLDS};
@@ -90,7 +92,7 @@ static void replay_plan(struct explore *explore, uint64_t clock_ns)
 {
     const struct experiment *experiment = explore->experiment;
     const struct experiment_plan *plan = &explore->position.plan;
-    bool is_clip = explore_get_picture(explore)->has_time_axis;
+    bool is_clip = explore_get_current_picture(explore)->has_time_axis;
     bool skips_warm_up = !is_clip && !plan->fault_count && !clock_ns;
     explore->plays_on = false;
     playback_restart(&explore->playback, experiment, plan, get_picture_record_flags(explore),
@@ -107,7 +109,7 @@ static bool can_continue_live_run(const struct explore *explore, const struct ex
     const struct playback *playback = &explore->playback;
     struct experiment_plan earlier = *plan;
     if (plan->fault_count <= playback->plan.fault_count ||
-        explore_get_picture(explore)->has_time_axis)
+        explore_get_current_picture(explore)->has_time_axis)
         return false;
     earlier.fault_count = playback->plan.fault_count;
     return plan_equals(explore->experiment, &earlier, &playback->plan) &&
@@ -125,19 +127,19 @@ static void ensure_visible_tab_selected(struct explore *explore)
     explore->position.tab = count ? tabs[0] : EXPERIMENT_NONE;
 }
 
-static void set_stepper_position(struct model *model, const struct explore_position *position)
+static void apply_state_to_stepper(struct model *model, const struct explore_position *position)
 {
     struct explore *explore = explore_get_state(model);
     bool enters_stop = position->stop != explore->position.stop ||
                        (!explore_get_tour_stop(explore) && position->stop != EXPERIMENT_NONE);
     explore->position = *position;
     ensure_visible_tab_selected(explore);
-    stepper_sync_with_position(explore, enters_stop);
+    stepper_sync_with_explore_state(explore, enters_stop);
     model->redraw = true;
 }
 
-static void set_picture_position(struct model *model, const struct explore_position *position,
-                                 uint64_t clock_ns)
+static void apply_state_to_playback(struct model *model, const struct explore_position *position,
+                                    uint64_t clock_ns)
 {
     struct explore *explore = explore_get_state(model);
     struct playback *playback = &explore->playback;
@@ -148,15 +150,15 @@ static void set_picture_position(struct model *model, const struct explore_posit
         other.values[position->tab] = explore->position.plan.values[position->tab];
     bool stays_in_table = plan_equals(explore->experiment, &other, &explore->position.plan);
     uint64_t span_ns = stays_in_table && explore_row_has_figures(row) ? row->last_request_ns : 0;
-    bool was_clip = explore_get_picture(explore)->has_time_axis;
+    bool was_clip = explore_get_current_picture(explore)->has_time_axis;
     const struct experiment_plan *plan = &explore->position.plan;
-    assert(plan_is_complete(explore->experiment, &position->plan));
+    assert(plan_has_all_typed_numbers(explore->experiment, &position->plan));
     explore->position = *position;
     ensure_visible_tab_selected(explore);
     explore_request_rows(explore);
     model->redraw = true;
     if (plan_equals(explore->experiment, plan, &playback->plan) &&
-        was_clip == explore_get_picture(explore)->has_time_axis)
+        was_clip == explore_get_current_picture(explore)->has_time_axis)
         return;
     explore->previous_span_ns = span_ns;
     explore->selected = 0;
@@ -170,13 +172,13 @@ static void set_picture_position(struct model *model, const struct explore_posit
     }
 }
 
-static void set_position(struct model *model, const struct explore_position *position,
-                         uint64_t clock_ns)
+static void apply_explore_state(struct model *model, const struct explore_position *position,
+                                uint64_t clock_ns)
 {
     if (explore_get_state(model)->stepper)
-        set_stepper_position(model, position);
+        apply_state_to_stepper(model, position);
     else
-        set_picture_position(model, position, clock_ns);
+        apply_state_to_playback(model, position, clock_ns);
 }
 
 static struct explore_position get_tour_stop_position(const struct explore *explore, int stop)
@@ -207,7 +209,7 @@ void explore_move_to_position(struct model *model, const struct explore_position
         next = get_tour_stop_position(explore, next.stop + 1);
     bool drops_faults = explore->position.plan.fault_count && !next.plan.fault_count;
     push_undo_position(explore);
-    set_position(model, &next, drops_faults ? 0 : playback_get_clock_ns(&explore->playback));
+    apply_explore_state(model, &next, drops_faults ? 0 : playback_get_clock_ns(&explore->playback));
 }
 
 void explore_choose_value(struct model *model, int value)
@@ -225,14 +227,14 @@ void explore_select_tab(struct model *model, int tab)
     struct explore_position next = explore_get_state(model)->position;
     assert(tab >= 0 && tab < explore_get_state(model)->experiment->control_count);
     next.tab = tab;
-    set_position(model, &next, playback_get_clock_ns(&explore_get_state(model)->playback));
+    apply_explore_state(model, &next, playback_get_clock_ns(&explore_get_state(model)->playback));
 }
 
 void explore_add_fault(struct model *model, int action)
 {
     struct explore *explore = explore_get_state(model);
     struct explore_position next = explore->position;
-    bool is_clip = explore_get_picture(explore)->has_time_axis;
+    bool is_clip = explore_get_current_picture(explore)->has_time_axis;
     uint64_t step_ns = is_clip || explore->experiment->speed < 1000 ? MS_NS : FAULT_STEP_NS;
     uint64_t time_ns = playback_get_clock_ns(&explore->playback);
     time_ns = min_u64((time_ns + step_ns - 1) / step_ns * step_ns, explore->experiment->length_ns);
@@ -267,9 +269,9 @@ void explore_undo(struct model *model)
     if (!explore->undo_count)
         return;
     const struct explore_position previous = explore->undo[--explore->undo_count];
-    set_position(model, &previous,
-                 plan->fault_count ? plan->faults[0].time_ns
-                                   : playback_get_clock_ns(&explore->playback));
+    apply_explore_state(model, &previous,
+                        plan->fault_count ? plan->faults[0].time_ns
+                                          : playback_get_clock_ns(&explore->playback));
 }
 
 void explore_go_to_tour_stop(struct model *model, int stop)
@@ -282,7 +284,7 @@ void explore_toggle_playback(struct model *model)
 {
     struct explore *explore = explore_get_state(model);
     struct playback *playback = &explore->playback;
-    uint64_t stop_ns = get_playback_course(explore).stop_ns,
+    uint64_t stop_ns = choose_playback_speed_and_end(explore).stop_ns,
              clock_ns = playback_get_clock_ns(playback);
     if (playback->is_playing) {
         playback->is_playing = false;
@@ -290,7 +292,7 @@ void explore_toggle_playback(struct model *model)
         return;
     }
     explore->plays_on |= playback->shows_worst || clock_ns >= stop_ns;
-    if (clock_ns >= get_playback_course(explore).stop_ns || playback->run.result.error.id)
+    if (clock_ns >= choose_playback_speed_and_end(explore).stop_ns || playback->run.result.error.id)
         replay_plan(explore, 0);
     else
         playback_continue(playback, &explore->position.plan);
@@ -328,7 +330,7 @@ void explore_open(struct model *model, struct experiment *experiment,
     ensure_visible_tab_selected(explore);
     model->redraw = true;
     if (experiment_is_stepper(experiment)) {
-        stepper_sync_with_position(explore, true);
+        stepper_sync_with_explore_state(explore, true);
         return;
     }
     explore_request_rows(explore);
@@ -355,7 +357,7 @@ bool explore_resume(struct model *model)
 }
 
 /* Another system has opened, which ends Explore unless Explore itself has opened it. */
-static void close_unless_suspended(struct model *model)
+static void close_explore_screen_unless_suspended(struct model *model)
 {
     if (!explore_get_state(model)->is_suspended)
         explore_close(model);
@@ -365,15 +367,15 @@ void explore_enter_preview_mode(struct model *model)
 {
     explore_get_state(model)->is_preview = true;
     if (explore_get_state(model)->stepper)
-        stepper_sync_with_position(explore_get_state(model), true);
+        stepper_sync_with_explore_state(explore_get_state(model), true);
     else
         explore_request_rows(explore_get_state(model));
 }
 
 bool explore_is_computing(const struct explore *explore)
 {
-    return explore->stepper ? order_rows_are_busy(&explore->stepper->rows)
-                            : explore_rows_are_busy(&explore->rows);
+    return explore->stepper ? order_rows_have_unfinished_search(&explore->stepper->rows)
+                            : explore_has_unfinished_table_rows(&explore->rows);
 }
 
 /* --- The clock -------------------------------------------------------------------------------- */
@@ -385,7 +387,8 @@ static bool needs_animation_frames(const struct model *model)
         return explore->stepper->script[0] || explore_is_computing(explore);
     return explore_is_shown(model) &&
            (explore->playback.is_playing || explore->playback.frame_is_due ||
-            playback_is_behind_clock(&explore->playback) || explore_rows_are_busy(&explore->rows));
+            playback_is_behind_clock(&explore->playback) ||
+            explore_has_unfinished_table_rows(&explore->rows));
 }
 
 static void advance_explore_clock(struct model *model, uint64_t elapsed_ns)
@@ -398,7 +401,7 @@ static void advance_explore_clock(struct model *model, uint64_t elapsed_ns)
         model->redraw |= stepper_advance_autoplay(explore, elapsed_ns);
         return;
     }
-    const struct playback_course course = get_playback_course(explore);
+    const struct playback_course course = choose_playback_speed_and_end(explore);
     model->redraw |= playback_advance_clock(&explore->playback, &course, elapsed_ns);
 }
 
@@ -409,23 +412,24 @@ static bool run_simulation_slice(struct model *model)
     if (!explore_is_shown(model))
         return false;
     if (explore->stepper) {
-        model->redraw |= order_rows_search_slice(&explore->stepper->rows);
+        model->redraw |= order_rows_search_for_time_slice(&explore->stepper->rows);
         return explore_is_computing(explore);
     }
-    explore->rows_had_turn = !explore->rows_had_turn && explore_rows_compute_slice(&explore->rows);
+    explore->rows_had_turn =
+        !explore->rows_had_turn && explore_rows_simulate_time_slice(&explore->rows);
     if (explore->rows_had_turn) {
         model->redraw = true;
     } else {
-        const struct playback_course course = get_playback_course(explore);
+        const struct playback_course course = choose_playback_speed_and_end(explore);
         model->redraw |= playback_simulate_slice(&explore->playback, &course);
     }
     return explore->rows_had_turn || playback_is_behind_clock(&explore->playback) ||
-           explore_rows_are_busy(&explore->rows);
+           explore_has_unfinished_table_rows(&explore->rows);
 }
 
 const struct listener explore_listener = {.left = explore_close,
                                           .released = explore_close,
-                                          .closed = close_unless_suspended,
+                                          .closed = close_explore_screen_unless_suspended,
                                           .moves = needs_animation_frames,
                                           .time = advance_explore_clock,
                                           .work = run_simulation_slice};

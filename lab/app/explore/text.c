@@ -135,7 +135,7 @@ struct caption_source {
     bool lacks_row; /* A figure is not known yet. */
 };
 
-static bool fill_placeholder(void *user, const char *placeholder, struct text *to)
+static bool expand_caption_placeholder(void *user, const char *placeholder, struct text *to)
 {
     struct caption_source *source = user;
     const struct experiment *experiment = source->explore->experiment;
@@ -155,9 +155,10 @@ static bool fill_placeholder(void *user, const char *placeholder, struct text *t
     }
     const struct explore_row *row = explore_rows_find(&source->explore->rows, &plan);
     source->lacks_row |= row && row->state != EXPLORE_ROW_DONE;
-    explore_append_figure(to, experiment, row,
-                          experiment_find_probe(experiment, colon ? colon + 1 : placeholder),
-                          source->language);
+    explore_append_figure(
+        to, experiment, row,
+        experiment_find_measured_metric(experiment, colon ? colon + 1 : placeholder),
+        source->language);
     return true;
 }
 
@@ -166,14 +167,15 @@ static bool fill_caption(struct explore_caption *caption, struct caption_source 
                          const struct experiment_text *text)
 {
     lesson_prose(&TEXT_CLEARED(caption->headline), text->headline.in[source.language],
-                 fill_placeholder, &source);
-    lesson_prose(&TEXT_CLEARED(caption->detail), text->detail.in[source.language], fill_placeholder,
-                 &source);
+                 expand_caption_placeholder, &source);
+    lesson_prose(&TEXT_CLEARED(caption->detail), text->detail.in[source.language],
+                 expand_caption_placeholder, &source);
     return !source.lacks_row;
 }
 
-static bool headline_matches(const struct explore *explore, const struct explore_row *row,
-                             const struct experiment_headline *headline)
+static bool headline_applies_to_result_row(const struct explore *explore,
+                                           const struct explore_row *row,
+                                           const struct experiment_headline *headline)
 {
     char keys[EXPERIMENT_FAULTS + 1] = "";
     for (int i = 0, count = 0; i < row->plan.fault_count; i++)
@@ -195,7 +197,7 @@ static void build_result_caption(struct explore_caption *caption, struct caption
     struct text text = TEXT_CLEARED(caption->headline);
     int tab = explore->position.tab, measures[EXPERIMENT_MEASURES];
     for (int i = 0; i < experiment->headline_count; i++)
-        if (headline_matches(explore, row, &experiment->headlines[i])) {
+        if (headline_applies_to_result_row(explore, row, &experiment->headlines[i])) {
             fill_caption(caption, source, &experiment->headlines[i].text);
             return;
         }
@@ -205,7 +207,7 @@ static void build_result_caption(struct explore_caption *caption, struct caption
                                    source.language);
         text_add(&text, ". ");
     }
-    if (explore_list_measures(explore, tab, measures)) {
+    if (explore_list_visible_metrics(explore, tab, measures)) {
         const struct experiment_measure *measure = &experiment->measures[measures[0]];
         text_printf(&text, "%s: ", measure->label.in[source.language]);
         explore_append_figure(&text, experiment, row, measure->probe, source.language);

@@ -9,25 +9,25 @@ struct list_return {
     bool is_pending;
 };
 
-static struct list_return *get_list_return_state(const struct model *model)
+static struct list_return *get_return_to_list_state(const struct model *model)
 {
     static const struct state_type type = {sizeof(struct list_return)};
     return model_state(model, &type);
 }
 
-void list_return_enable(struct model *model)
+void enable_return_to_sandbox_list(struct model *model)
 {
-    get_list_return_state(model)->came_from_list = true;
+    get_return_to_list_state(model)->came_from_list = true;
 }
 
-void list_return_disable(struct model *model)
+void disable_return_to_sandbox_list(struct model *model)
 {
-    get_list_return_state(model)->came_from_list = false;
+    get_return_to_list_state(model)->came_from_list = false;
 }
 
-void list_return_complete_if_pending(struct model *model)
+void return_to_sandbox_list_if_pending(struct model *model)
 {
-    struct list_return *state = get_list_return_state(model);
+    struct list_return *state = get_return_to_list_state(model);
     bool is_home = model->screen == model->screens[0];
     bool has_stayed = (model->screen->shows & SHOWS_WORLD) && !model->asking;
     if (!state->is_pending || (!is_home && !has_stayed))
@@ -39,14 +39,14 @@ void list_return_complete_if_pending(struct model *model)
 
 static bool was_opened_from_list(const struct model *model)
 {
-    return get_list_return_state(model)->came_from_list;
+    return get_return_to_list_state(model)->came_from_list;
 }
 
 static void return_to_sandbox_list(struct model *model)
 {
-    get_list_return_state(model)->is_pending = true;
+    get_return_to_list_state(model)->is_pending = true;
     keys_home(model);
-    list_return_complete_if_pending(model);
+    return_to_sandbox_list_if_pending(model);
 }
 
 const struct action list_return_keys[] = {{"Esc",

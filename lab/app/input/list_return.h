@@ -4,10 +4,10 @@
 
 #include "lab/app/model/actions.h"
 
-void list_return_enable(struct model *model);
-void list_return_disable(struct model *model);
+void enable_return_to_sandbox_list(struct model *model);
+void disable_return_to_sandbox_list(struct model *model);
 /* Completes a return that had to wait for the question about unsaved work. */
-void list_return_complete_if_pending(struct model *model);
+void return_to_sandbox_list_if_pending(struct model *model);
 
 /* It must come before the screen's own Esc. */
 extern const struct action list_return_keys[];

@@ -223,7 +223,7 @@ static void ids_draw(struct stage *stage, unsigned side, struct canvas *canvas)
     } else if (ids->source_count == 1) {
         id_plot_draw(stage, canvas, look);
     } else {
-        ids_latest_draw(stage, side, canvas, id_legend_draw(stage, canvas, ids, 0));
+        draw_latest_generated_ids(stage, side, canvas, id_legend_draw(stage, canvas, ids, 0));
     }
 }
 

@@ -42,8 +42,8 @@ static const char *get_id_counter_state(const struct stage *stage, unsigned side
 }
 
 /* Why would turn boxes into rows without their IDs, so it gets none. */
-static bool are_id_lanes_boxed(const struct stage *stage, unsigned side,
-                               const struct canvas *canvas)
+static bool should_draw_boxes_around_id_generators(const struct stage *stage, unsigned side,
+                                                   const struct canvas *canvas)
 {
     return (!stage->bare || stage->open) && canvas->columns >= ID_BOXES_MIN_COLUMNS &&
            canvas->rows > (int)stage->looks[side]->ids.source_count * ID_LANE_ROWS;
@@ -55,7 +55,7 @@ static const char *format_id_list_caption(struct stage *stage, unsigned side,
     const struct look *look = stage->looks[side];
     const char *state = get_id_counter_state(stage, side);
     /* Without boxes, nothing else shows that the counter is down. */
-    if (state && !are_id_lanes_boxed(stage, side, canvas))
+    if (state && !should_draw_boxes_around_id_generators(stage, side, canvas))
         return UI_FIT(columns, stage_print(stage, UI_BAD_BOLD("%s %s"),
                                            look_part_id(look, look->ids.counter)->name, state));
     if (stage->open)
@@ -98,7 +98,7 @@ static struct id_lanes draw_database_lanes(struct stage *stage, unsigned side,
 {
     const struct look *look = stage->looks[side];
     const int count = (int)look->ids.source_count;
-    const bool boxed = are_id_lanes_boxed(stage, side, canvas);
+    const bool boxed = should_draw_boxes_around_id_generators(stage, side, canvas);
     const bool has_counter = boxed && look_part_id(look, look->ids.counter);
     const int left = has_counter ? ID_COUNTER_COLUMNS + ID_COUNTER_WIRE_COLUMNS : 0;
     const int pitch = boxed ? ID_LANE_ROWS : 1;
@@ -126,7 +126,8 @@ static struct id_lanes draw_database_lanes(struct stage *stage, unsigned side,
     return lanes;
 }
 
-void ids_latest_draw(struct stage *stage, unsigned side, struct canvas *canvas, int legend_end)
+void draw_latest_generated_ids(struct stage *stage, unsigned side, struct canvas *canvas,
+                               int legend_end)
 {
     const struct look_ids *ids = &stage->looks[side]->ids;
     assert(ids->source_count > 1 && ids->source_count <= IDS_MAX_SOURCES);

@@ -15,6 +15,7 @@ struct id_look {
 extern const struct id_look id_looks[ID_CLASSES];
 
 /* The caller's legend takes the first row up to the column `legend_end`. */
-void ids_latest_draw(struct stage *stage, unsigned side, struct canvas *canvas, int legend_end);
+void draw_latest_generated_ids(struct stage *stage, unsigned side, struct canvas *canvas,
+                               int legend_end);
 
 #endif

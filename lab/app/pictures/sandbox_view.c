@@ -25,7 +25,7 @@ static struct sandbox_view *get_sandbox_view(const struct model *model)
     return model_state(model, &type);
 }
 
-static bool is_kept_picture_shown(const struct model *model)
+static bool is_inherited_picture_shown(const struct model *model)
 {
     const struct sandbox_view *view = get_sandbox_view(model);
     return view->kept.picture && !view->shows_diagram;
@@ -86,7 +86,7 @@ int sandbox_measure_system_height(struct stage *stage, int columns, int max_rows
 {
     const struct map_options diagram = make_diagram_options(options);
     int note_rows = spof_marks_are_enabled(stage->model);
-    if (is_kept_picture_shown(stage->model))
+    if (is_inherited_picture_shown(stage->model))
         return ui_min(max_rows, KEPT_PICTURE_ROWS);
     return map_height(stage, columns, max_rows - note_rows, &diagram) + note_rows;
 }
@@ -99,8 +99,8 @@ static bool highlight_box_if_selected(void *user, struct ui_box *box)
     return false;
 }
 
-static void draw_kept_picture(struct stage *stage, struct canvas *canvas, struct rect area,
-                              const char *selected)
+static void draw_inherited_picture(struct stage *stage, struct canvas *canvas, struct rect area,
+                                   const char *selected)
 {
     static struct ui_parts parts; /* It is too large for the web page's stack. */
     const struct kept_picture *kept = &get_sandbox_view(stage->model)->kept;
@@ -138,8 +138,8 @@ void sandbox_draw_system(struct stage *stage, struct canvas *canvas, struct rect
                          const struct map_options *options)
 {
     const struct map_options diagram = make_diagram_options(options);
-    if (is_kept_picture_shown(stage->model)) {
-        draw_kept_picture(stage, canvas, area, options->selected);
+    if (is_inherited_picture_shown(stage->model)) {
+        draw_inherited_picture(stage, canvas, area, options->selected);
         return;
     }
     if (spof_marks_are_enabled(stage->model) && area.rows > 0) {
@@ -159,21 +159,21 @@ static bool is_single_system_shown(const struct model *model)
     return look_has_process(&model->look) && (!twins_exist(model) || model->twins.large);
 }
 
-static bool has_kept_picture(const struct model *model)
+static bool has_inherited_picture(const struct model *model)
 {
     return get_sandbox_view(model)->kept.picture && is_single_system_shown(model);
 }
 
 static void toggle_picture_and_diagram(struct model *model)
 {
-    get_sandbox_view(model)->shows_diagram = is_kept_picture_shown(model);
+    get_sandbox_view(model)->shows_diagram = is_inherited_picture_shown(model);
     model->redraw = true;
 }
 
 static const char *get_view_toggle_label(const struct model *model, uint32_t scroll_most)
 {
     (void)scroll_most;
-    return is_kept_picture_shown(model) ? NULL : tr(model->language, "picture", "그림");
+    return is_inherited_picture_shown(model) ? NULL : tr(model->language, "picture", "그림");
 }
 
 static bool can_mark_spofs(const struct model *model)
@@ -185,7 +185,7 @@ static void toggle_spof_marks(struct model *model)
 {
     if (!spof_marks_are_enabled(model))
         spof_marks_start_search(model);
-    else if (!is_kept_picture_shown(model))
+    else if (!is_inherited_picture_shown(model))
         spof_marks_clear(model);
     get_sandbox_view(model)->shows_diagram = true;
     model->redraw = true;
@@ -195,7 +195,7 @@ const struct action sandbox_picture_keys[] = {{"d",
                                                ON_LINE,
                                                {"diagram", "구성도"},
                                                .call = toggle_picture_and_diagram,
-                                               .here = has_kept_picture,
+                                               .here = has_inherited_picture,
                                                .says = get_view_toggle_label},
                                               {0}};
 

@@ -43,7 +43,8 @@ void trial_worker_stop_recording(struct trial_worker *worker, uint32_t variant)
     worker->recordings[variant].frozen = true;
 }
 
-bool trial_worker_is_at_worst(struct trial_worker *worker, uint32_t variant, uint64_t from_ns)
+bool trial_worker_is_at_peak_fault_impact(struct trial_worker *worker, uint32_t variant,
+                                          uint64_t from_ns)
 {
     return status_worst_moment(get_variant_status_history(worker, variant), from_ns) ==
            session_variant(worker->session, variant)->world->now_ns;
@@ -114,8 +115,8 @@ void trial_worker_close(struct trial_worker *worker)
     *worker = (struct trial_worker){0};
 }
 
-bool trials_run_slice(struct runner **runner, const struct runner_ops *ops, void *table,
-                      unsigned workers, enum trials_schedule schedule)
+bool trials_run_for_time_slice(struct runner **runner, const struct runner_ops *ops, void *table,
+                               unsigned workers, enum trials_schedule schedule)
 {
     bool uses_cores = schedule == TRIALS_USE_CORES;
     if (!*runner)

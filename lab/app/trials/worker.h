@@ -50,7 +50,8 @@ void trial_worker_take_snapshot(struct trial_worker *worker, uint32_t variant);
 void trial_worker_stop_recording(struct trial_worker *worker, uint32_t variant);
 /* Whether the latest sample is the worst one since `from_ns`. The worst moment of a whole run was
  * also the worst one so far when it happened, so a single pass is enough to keep its snapshot. */
-bool trial_worker_is_at_worst(struct trial_worker *worker, uint32_t variant, uint64_t from_ns);
+bool trial_worker_is_at_peak_fault_impact(struct trial_worker *worker, uint32_t variant,
+                                          uint64_t from_ns);
 
 enum trials_schedule {
     TRIALS_TAKE_TURNS, /* A slice advances one run, so all runs move side by side. */
@@ -59,8 +60,8 @@ enum trials_schedule {
 
 /* Advances a table's runs by a few milliseconds of work. `*runner` is opened with at most this many
  * workers if it is NULL. Returns false if no run could advance. */
-bool trials_run_slice(struct runner **runner, const struct runner_ops *ops, void *table,
-                      unsigned workers, enum trials_schedule schedule);
+bool trials_run_for_time_slice(struct runner **runner, const struct runner_ops *ops, void *table,
+                               unsigned workers, enum trials_schedule schedule);
 /* Abandons the runs in progress, and sets `*runner` to NULL. */
 void trials_cancel_runs(struct runner **runner);
 

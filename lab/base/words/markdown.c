@@ -27,7 +27,7 @@ struct escaper {
 
 /* --- Characters ------------------------------------------------------------------------------- */
 
-static bool is_one_of(char c, const char *set)
+static bool is_character_in_set(char c, const char *set)
 {
     return c != 0 && strchr(set, c) != NULL;
 }
@@ -36,7 +36,7 @@ static bool is_one_of(char c, const char *set)
  */
 static size_t append_printable_character(struct text *to, const char *at)
 {
-    size_t bytes = is_one_of(*at, "\t\n") ? 1 : printable_bytes(at);
+    size_t bytes = is_character_in_set(*at, "\t\n") ? 1 : printable_bytes(at);
     text_add_bytes(to, bytes ? at : "?", bytes ? bytes : 1);
     return bytes ? bytes : 1;
 }
@@ -46,13 +46,13 @@ static size_t append_printable_character(struct text *to, const char *at)
 static bool is_word_character(const char *at)
 {
     ucs4_t code = 0;
-    return is_one_of(*at, ALPHANUMERIC) ||
+    return is_character_in_set(*at, ALPHANUMERIC) ||
            (u8_strmbtouc(&code, (const uint8_t *)at) > 0 && code >= 0xAC00 && code <= 0xD7A3);
 }
 
 static bool follows_word_character(const struct escaper *escaper, const char *at)
 {
-    return (at > escaper->start && is_one_of(at[-1], ALPHANUMERIC)) ||
+    return (at > escaper->start && is_character_in_set(at[-1], ALPHANUMERIC)) ||
            (at - escaper->start >= 3 && (at[-1] & 0x80) && (at[-3] & 0x80) &&
             is_word_character(at - 3));
 }
@@ -70,7 +70,7 @@ static ucs4_t find_whitespace_to_encode(const struct escaper *escaper, const cha
 {
     ucs4_t code = 0;
     int bytes = u8_strmbtouc(&code, (const uint8_t *)at);
-    if (bytes <= 0 || !(is_one_of(*at, " \t\n") || is_unicode_space(code)))
+    if (bytes <= 0 || !(is_character_in_set(*at, " \t\n") || is_unicode_space(code)))
         return 0;
     if (*at == '\n')
         return is_soft_break(escaper, at) ? 0 : code;
@@ -90,14 +90,15 @@ static const char *find_block_marker(const char *line)
 {
     size_t digits = strspn(line, DIGITS);
     const char *after = line + (*line == '#' ? strspn(line, "#") : digits + (line[digits] != 0));
-    bool ends_word = *after == 0 || is_one_of(*after, " \t\n");
+    bool ends_word = *after == 0 || is_character_in_set(*after, " \t\n");
     if (digits > 0)
-        return is_one_of(line[digits], ".)") && ends_word ? line + digits : NULL;
+        return is_character_in_set(line[digits], ".)") && ends_word ? line + digits : NULL;
     bool is_rule = strspn(line, "-=_*|: \t") == strcspn(line, "\n");
     bool is_task_or_alert = *line == '[' && line[1] && (line[1] == '!' || line[2] == ']');
-    bool is_marker = (is_one_of(*line, "-+*#") && ends_word) || is_one_of(*line, "><") ||
-                     (is_rule && is_one_of(*line, "-=_*|:")) || strncmp(line, "~~~", 3) == 0 ||
-                     is_task_or_alert || (*line == '[' && strstr(line, "]:"));
+    bool is_marker =
+        (is_character_in_set(*line, "-+*#") && ends_word) || is_character_in_set(*line, "><") ||
+        (is_rule && is_character_in_set(*line, "-=_*|:")) || strncmp(line, "~~~", 3) == 0 ||
+        is_task_or_alert || (*line == '[' && strstr(line, "]:"));
     return is_marker ? line : NULL;
 }
 
@@ -109,7 +110,7 @@ struct delimiter_run {
 /* Reads the run of `*`, `_` or `~` around `at`.  When in doubt, it can both open and close. */
 static struct delimiter_run read_delimiter_run(const struct escaper *escaper, const char *at)
 {
-    assert(is_one_of(*at, DELIMITERS));
+    assert(is_character_in_set(*at, DELIMITERS));
     const char *first = at, *end = at;
     while (first > escaper->start && first[-1] == *at)
         first--;
@@ -172,7 +173,7 @@ static bool needs_backslash(const struct escaper *escaper, const char *at)
         return is_part || escaper->context == MARKDOWN_CELL;
     case '#': /* A heading loses a final run of these. */
         return escaper->context == MARKDOWN_HEADING && at[strspn(at, "#")] == 0 &&
-               (at == escaper->start || is_one_of(at[-1], " \t"));
+               (at == escaper->start || is_character_in_set(at[-1], " \t"));
     default:
         return false;
     }
@@ -207,7 +208,8 @@ static size_t measure_longest_backtick_run(const char *code, const char *end)
 /* A parser removes one space from each end of a code span that has both and is not blank. */
 static bool code_span_loses_end_spaces(const char *code, const char *end)
 {
-    return is_one_of(*code, " \n") && is_one_of(end[-1], " \n") && code + strspn(code, " \n") < end;
+    return is_character_in_set(*code, " \n") && is_character_in_set(end[-1], " \n") &&
+           code + strspn(code, " \n") < end;
 }
 
 static void append_escaped_code_span(struct text *to, const char *code, const char *end,
@@ -256,7 +258,7 @@ static const char *append_authored_code_span(const struct escaper *escaper, cons
 static void append_percent_encoded(struct text *to, const char *string, const char *kept)
 {
     for (const char *at = string; *at;) {
-        if (is_one_of(*at, kept) || ((*at & 0x80) && is_word_character(at)))
+        if (is_character_in_set(*at, kept) || ((*at & 0x80) && is_word_character(at)))
             at += append_printable_character(to, at);
         else
             text_printf(to, "%%%02X", (unsigned char)*at++);

@@ -55,7 +55,8 @@ static void keep_first_error(struct error *kept, const struct error *error, uint
     kept->column = 1;
 }
 
-static void record_valid_references(struct experiment_check *check, struct experiment_run *run)
+static void record_valid_metrics_conditions_and_actions(struct experiment_check *check,
+                                                        struct experiment_run *run)
 {
     const struct experiment *experiment = check->experiment;
     const struct world *world = session_variant(run->session, 0)->world;
@@ -90,7 +91,8 @@ static bool build_race_or_report_error(struct experiment_check *check, struct ra
     return is_built;
 }
 
-static void check_plan_builds(struct experiment_check *check, const struct experiment_plan *plan)
+static void check_run_plan_builds_system(struct experiment_check *check,
+                                         const struct experiment_plan *plan)
 {
     struct experiment_run run = {.experiment = check->experiment, .plan = *plan};
     if (experiment_is_stepper(check->experiment)) {
@@ -99,12 +101,12 @@ static void check_plan_builds(struct experiment_check *check, const struct exper
             check, &race, &(struct race_version){.plan = *plan, .actions = UINT32_MAX});
         run.session = race.start;
         if (is_built)
-            record_valid_references(check, &run);
+            record_valid_metrics_conditions_and_actions(check, &run);
         session_close(race.start);
         return;
     }
     if (experiment_run_open(&run, check->experiment, plan, (struct session_options){0}))
-        record_valid_references(check, &run);
+        record_valid_metrics_conditions_and_actions(check, &run);
     else
         report_mistake(check, &run.result.error, plan);
     session_close(run.session);
@@ -130,7 +132,7 @@ static void report_unusable_action(struct experiment_check *check, int action)
     struct experiment_run run;
     plan_adjust_to_meet_filter(experiment, &plan, &experiment->actions[action].when);
     if (experiment_run_open(&run, experiment, &plan, (struct session_options){0}) &&
-        !experiment_run_force_action(&run, action))
+        !experiment_run_apply_action_unchecked(&run, action))
         report_mistake(check, &run.result.error, NULL);
     session_close(run.session);
 }
@@ -155,10 +157,10 @@ static void visit_each_setting_value(struct experiment_check *check,
     }
 }
 
-static void check_all_builds(struct experiment_check *check)
+static void check_every_setting_value_builds(struct experiment_check *check)
 {
     const struct experiment *experiment = check->experiment;
-    visit_each_setting_value(check, check_plan_builds);
+    visit_each_setting_value(check, check_run_plan_builds_system);
     if (check->count)
         return;
     for (int i = 0; i < experiment->probe_count; i++)
@@ -172,7 +174,7 @@ static void check_all_builds(struct experiment_check *check)
             report_unusable_action(check, i);
 }
 
-static void keep_first_line(void *why, const char *line)
+static void keep_first_error_message(void *why, const char *line)
 {
     if (!((struct text *)why)->used)
         text_add(why, line);
@@ -181,9 +183,11 @@ static void keep_first_line(void *why, const char *line)
 bool experiment_check_builds(const struct experiment *experiment, enum language language,
                              struct text *why)
 {
-    struct experiment_check check = {
-        .experiment = experiment, .language = language, .report = keep_first_line, .user = why};
-    check_all_builds(&check);
+    struct experiment_check check = {.experiment = experiment,
+                                     .language = language,
+                                     .report = keep_first_error_message,
+                                     .user = why};
+    check_every_setting_value_builds(&check);
     return check.count == 0;
 }
 
@@ -206,7 +210,7 @@ static struct order_counts search_all_execution_orders(struct experiment_check *
                                                        const struct experiment_plan *plan)
 {
     struct order_search *search = order_search_open(race, ORDER_SEARCH_LIMIT);
-    while (order_search_play_next(search))
+    while (order_search_play_next_execution_order(search))
         continue;
     const struct order_counts counts = *order_search_get_counts(search);
     order_search_close(search);
@@ -287,7 +291,7 @@ static void check_tour_stop_execution_order(struct experiment_check *check,
     struct race_run *run = xcalloc(1, sizeof *run);
     struct error error = {0};
     race_run_open(run, race);
-    int played = race_play_order(run, order);
+    int played = race_play_execution_order(run, order);
     if (order[played])
         error_set(&error, ERROR_RACE_IMPOSSIBLE, 0, order, GROUPED((uint64_t)played + 1));
     else if (run->outcome == ORDER_UNFINISHED)
@@ -350,7 +354,7 @@ static uint32_t check_and_free_experiment(struct experiment_check *check,
         return why[0] != 0;
     }
     check->experiment = experiment;
-    check_all_builds(check);
+    check_every_setting_value_builds(check);
     if (!check->count && !tour)
         visit_each_setting_value(check, experiment_is_stepper(experiment)
                                             ? check_all_execution_orders

@@ -245,7 +245,7 @@ void experiment_free(struct experiment *experiment); /* Accepts NULL. */
 int experiment_find_control(const struct experiment *experiment, const char *name);
 int experiment_find_value(const struct experiment_control *control, const char *name);
 int experiment_find_action(const struct experiment *experiment, const char *key);
-int experiment_find_probe(const struct experiment *experiment, const char *metric);
+int experiment_find_measured_metric(const struct experiment *experiment, const char *metric);
 const struct experiment_tour *experiment_find_tour(const struct experiment *experiment,
                                                    const char *name);
 

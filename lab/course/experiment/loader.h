@@ -66,7 +66,7 @@ bool loader_parse_when_filter(struct experiment_loader *loader, const char *word
 bool loader_parse_tab_filter(struct experiment_loader *loader, const char *words,
                              struct experiment_filter *filter);
 /* Makes every run read the metric, and returns its probe or EXPERIMENT_NONE. */
-int loader_add_probe(struct experiment_loader *loader, const char *metric);
+int loader_add_measured_metric(struct experiment_loader *loader, const char *metric);
 /* Checks the syntax of "METRIC OP VALUE", and makes every run track its metric. */
 bool loader_read_condition(struct experiment_loader *loader, const char *text,
                            struct experiment_condition *condition);

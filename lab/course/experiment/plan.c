@@ -58,7 +58,8 @@ bool plan_equals(const struct experiment *experiment, const struct experiment_pl
     return plan_has_same_faults(a, b);
 }
 
-bool plan_is_complete(const struct experiment *experiment, const struct experiment_plan *plan)
+bool plan_has_all_typed_numbers(const struct experiment *experiment,
+                                const struct experiment_plan *plan)
 {
     for (int i = 0; i < experiment->control_count; i++)
         if (plan_has_control(experiment, plan, i) &&
@@ -86,8 +87,8 @@ uint64_t plan_get_end_ns(const struct experiment *experiment, const struct exper
                                                       : experiment->warm_up_ns);
 }
 
-const char *plan_get_view(const struct experiment *experiment, const struct experiment_plan *plan,
-                          int tab)
+const char *plan_get_picture_name(const struct experiment *experiment,
+                                  const struct experiment_plan *plan, int tab)
 {
     for (int i = experiment->view_count; i-- > 0;)
         if (plan_meets_filter(experiment, plan, tab, &experiment->views[i].when))

@@ -15,14 +15,15 @@ bool plan_equals(const struct experiment *experiment, const struct experiment_pl
                  const struct experiment_plan *b);
 bool plan_has_same_faults(const struct experiment_plan *a, const struct experiment_plan *b);
 /* Returns false while a typed value has no number. */
-bool plan_is_complete(const struct experiment *experiment, const struct experiment_plan *plan);
+bool plan_has_all_typed_numbers(const struct experiment *experiment,
+                                const struct experiment_plan *plan);
 /* Keeps the faults in the order of time. Returns false if the plan is full. */
 bool plan_add_fault(struct experiment_plan *plan, int action, uint64_t time_ns);
 /* Returns when the run is measured: `settle` after the last fault, or after the warm-up. */
 uint64_t plan_get_end_ns(const struct experiment *experiment, const struct experiment_plan *plan);
 /* Returns the name of the picture, or NULL for the default. */
-const char *plan_get_view(const struct experiment *experiment, const struct experiment_plan *plan,
-                          int tab);
+const char *plan_get_picture_name(const struct experiment *experiment,
+                                  const struct experiment_plan *plan, int tab);
 
 /* Applies `SETTING=VALUE` or `KEY@TIME`. `*control` receives the setting, or EXPERIMENT_NONE for a
  * fault. On an error, the plan stays as it was. */

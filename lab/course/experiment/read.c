@@ -41,7 +41,7 @@ int experiment_find_action(const struct experiment *experiment, const char *key)
     return EXPERIMENT_NONE;
 }
 
-int experiment_find_probe(const struct experiment *experiment, const char *metric)
+int experiment_find_measured_metric(const struct experiment *experiment, const char *metric)
 {
     for (int i = 0; i < experiment->probe_count; i++)
         if (strcmp(experiment->probes[i].metric, metric) == 0)
@@ -68,7 +68,8 @@ bool loader_fail_at_line(struct experiment_loader *loader, uint32_t line)
 }
 
 /* With EXPERIMENT_NONE as the control, it tells whether the filter depends on no control. */
-static bool filter_depends_on_value(const struct experiment_filter *when, int control, int value)
+static bool filter_requires_setting_value(const struct experiment_filter *when, int control,
+                                          int value)
 {
     if (control != EXPERIMENT_NONE)
         return bitset_contains(when->values[control], value);
@@ -86,9 +87,9 @@ static int count_max_visible_items(const struct experiment *experiment, int cont
 {
     int count = 0;
     for (int i = 0; counts_actions && i < experiment->action_count; i++)
-        count += filter_depends_on_value(&experiment->actions[i].when, control, value);
+        count += filter_requires_setting_value(&experiment->actions[i].when, control, value);
     for (int i = control + 1; i < experiment->control_count; i++) {
-        if (!filter_depends_on_value(&experiment->controls[i].when, control, value))
+        if (!filter_requires_setting_value(&experiment->controls[i].when, control, value))
             continue;
         int most = 0;
         for (int v = 0;

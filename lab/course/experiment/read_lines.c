@@ -62,7 +62,7 @@ static bool read_trailing_commands(struct experiment_loader *loader,
     return true;
 }
 
-static bool read_also_line(struct experiment_loader *loader)
+static bool read_additional_commands_line(struct experiment_loader *loader)
 {
     struct experiment_filter when = {0};
     if (loader->owner.control == EXPERIMENT_NONE && loader->owner.action == EXPERIMENT_NONE)
@@ -293,7 +293,7 @@ static bool read_measure_line(struct experiment_loader *loader)
     if (!loader_check_list_capacity(loader, experiment->measure_count, EXPERIMENT_MEASURES,
                                     "measure") ||
         !loader_read_word(loader, &metric) ||
-        (measure.probe = loader_add_probe(loader, metric)) == EXPERIMENT_NONE ||
+        (measure.probe = loader_add_measured_metric(loader, metric)) == EXPERIMENT_NONE ||
         !loader_read_label(loader, &measure.label))
         return false;
     for (unsigned start = 0; start != loader->word;) {
@@ -322,14 +322,14 @@ static bool read_measure_line(struct experiment_loader *loader)
     return loader_expect_end_of_line(loader);
 }
 
-static bool read_strip_line(struct experiment_loader *loader)
+static bool read_sparkline_metric_line(struct experiment_loader *loader)
 {
     struct experiment *experiment = loader->experiment;
     const char *metric;
     if (experiment->strip != EXPERIMENT_NONE)
         return loader_fail_with_error(loader, ERROR_LESSON_TWICE, "strip", NULL);
     return loader_read_word(loader, &metric) &&
-           (experiment->strip = loader_add_probe(loader, metric)) != EXPERIMENT_NONE &&
+           (experiment->strip = loader_add_measured_metric(loader, metric)) != EXPERIMENT_NONE &&
            loader_read_label(loader, &experiment->strip_label) && loader_expect_end_of_line(loader);
 }
 
@@ -344,8 +344,8 @@ static bool read_view_line(struct experiment_loader *loader)
            read_filter_options(loader, &view->when) && loader_expect_end_of_line(loader);
 }
 
-static bool read_after_option(struct experiment_loader *loader,
-                              struct experiment_headline *headline)
+static bool read_headline_fault_keys_option(struct experiment_loader *loader,
+                                            struct experiment_headline *headline)
 {
     const char *keys = loader_accept_option(loader, "after");
     char key[NAME_BYTES];
@@ -371,7 +371,8 @@ static bool read_headline_line(struct experiment_loader *loader)
         return false;
     for (unsigned start = 0; start != loader->word;) {
         start = loader->word;
-        if (!read_filter_options(loader, &headline.when) || !read_after_option(loader, &headline) ||
+        if (!read_filter_options(loader, &headline.when) ||
+            !read_headline_fault_keys_option(loader, &headline) ||
             !read_condition_option(loader, "if", &headline.condition))
             return false;
     }
@@ -435,10 +436,10 @@ bool loader_read_line(struct experiment_loader *loader)
                  {"control", read_control_line},
                  {"value", read_named_value_line},
                  {"typed", read_typed_value_line},
-                 {"also", read_also_line},
+                 {"also", read_additional_commands_line},
                  {"action", read_action_line},
                  {"measure", read_measure_line},
-                 {"strip", read_strip_line},
+                 {"strip", read_sparkline_metric_line},
                  {"headline", read_headline_line},
                  {"warm-up", read_warm_up_line},
                  {"settle", read_settle_time_line},

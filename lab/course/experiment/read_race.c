@@ -8,7 +8,7 @@
 #define MIN_WARM_UP_NS    SECOND_NS /* The connection pools fill in this time. */
 #define MAX_WAIT_NS       (3600 * SECOND_NS)
 
-static bool parse_request_side(struct experiment_loader *loader, const char *word, int *side)
+static bool parse_request_letter(struct experiment_loader *loader, const char *word, int *side)
 {
     *side = text_same_key(word, "A") ? 0 : text_same_key(word, "B") ? 1 : RACE_NO_SIDE;
     return *side != RACE_NO_SIDE || loader_fail_with_error(loader, ERROR_NOT_A_CHOICE, word, "A|B");
@@ -21,7 +21,8 @@ static bool read_optional_label(struct experiment_loader *loader, struct words *
            loader_read_label(loader, label);
 }
 
-static bool read_when_options(struct experiment_loader *loader, struct experiment_filter *filter)
+static bool read_when_filter_options(struct experiment_loader *loader,
+                                     struct experiment_filter *filter)
 {
     for (const char *words; (words = loader_accept_option(loader, "when"));)
         if (!loader_parse_when_filter(loader, words, filter))
@@ -36,12 +37,12 @@ bool loader_read_request(struct experiment_loader *loader)
     const char *side;
     if (!loader_check_list_capacity(loader, experiment->request_count, EXPERIMENT_REQUESTS,
                                     "request") ||
-        !loader_read_word(loader, &side) || !parse_request_side(loader, side, &request.side) ||
+        !loader_read_word(loader, &side) || !parse_request_letter(loader, side, &request.side) ||
         !loader_read_name(loader, &request.process) || !loader_read_name(loader, &request.route) ||
         !read_optional_label(loader, &request.label))
         return false;
     request.is_retry = request.side == 1 && loader_accept_flag(loader, "retry");
-    if (!read_when_options(loader, &request.when))
+    if (!read_when_filter_options(loader, &request.when))
         return false;
     experiment->requests[experiment->request_count++] = request;
     return loader_expect_end_of_line(loader);
@@ -57,13 +58,13 @@ bool loader_read_invariant(struct experiment_loader *loader)
     if (!loader_check_list_capacity(loader, experiment->invariant_count, RACE_INVARIANTS,
                                     "invariant") ||
         !read_optional_label(loader, &invariant.label) ||
-        !read_when_options(loader, &invariant.when) || !loader_read_word(loader, &metric))
+        !read_when_filter_options(loader, &invariant.when) || !loader_read_word(loader, &metric))
         return false;
     command_tail(&condition, &loader->command, loader->word - 1);
     language_join(&TEXT(text), &condition);
     if (!loader_read_condition(loader, text, &invariant.condition))
         return false;
-    invariant.probe = experiment_find_probe(experiment, metric);
+    invariant.probe = experiment_find_measured_metric(experiment, metric);
     experiment->invariants[experiment->invariant_count++] = invariant;
     return true;
 }
@@ -85,7 +86,7 @@ bool loader_read_move_options(struct experiment_loader *loader, struct experimen
 {
     for (const char *option;; loader->stepper_line = loader->command.line) {
         if ((option = loader_accept_option(loader, "during"))) {
-            if (!parse_request_side(loader, option, &action->during))
+            if (!parse_request_letter(loader, option, &action->during))
                 return false;
         } else if ((option = loader_accept_option(loader, "if"))) {
             if (!loader_read_condition(loader, option, &action->condition))

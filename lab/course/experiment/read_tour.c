@@ -25,7 +25,8 @@ static void reveal_value_at_tour_stop(struct experiment_stop *stop, int control,
 }
 
 /* The stop before a button shows the row that the button will choose, but not its result. */
-static void preview_next_chosen_value(struct experiment_loader *loader, int control, int old_value)
+static void reveal_next_value_at_previous_tour_stop(struct experiment_loader *loader, int control,
+                                                    int old_value)
 {
     struct experiment_stop *stop = get_last_tour_stop(loader), *next = &loader->next_stop;
     int value = next->plan.values[control];
@@ -53,7 +54,7 @@ static bool read_setting_or_fault_change(struct experiment_loader *loader)
                                      &loader->error))
         return loader_fail_at_last_word(loader);
     if (control != EXPERIMENT_NONE && get_last_tour_stop(loader))
-        preview_next_chosen_value(loader, control, before.values[control]);
+        reveal_next_value_at_previous_tour_stop(loader, control, before.values[control]);
     for (int i = 0; i < next->plan.fault_count; i++)
         next->shown.actions |= bitset_make_single(next->plan.faults[i].action);
     return true;
@@ -94,8 +95,8 @@ static bool read_next_stop_changes(struct experiment_loader *loader)
     return true;
 }
 
-static void remove_reached_items_from_mask(struct experiment_mask *mask,
-                                           const struct experiment_mask *reached)
+static void remove_items_used_by_tour_from_mask(struct experiment_mask *mask,
+                                                const struct experiment_mask *reached)
 {
     mask->controls &= ~reached->controls;
     mask->actions &= ~reached->actions;
@@ -112,8 +113,8 @@ bool loader_finish_tour(struct experiment_loader *loader)
         error_set(&loader->error, ERROR_EXPLORE_TOUR_END, 0, tour->name);
         return loader_fail_at_line(loader, tour->line);
     }
-    remove_reached_items_from_mask(&tour->later, &loader->next_stop.shown);
-    remove_reached_items_from_mask(&tour->hidden, &loader->next_stop.shown);
+    remove_items_used_by_tour_from_mask(&tour->later, &loader->next_stop.shown);
+    remove_items_used_by_tour_from_mask(&tour->hidden, &loader->next_stop.shown);
     return true;
 }
 
@@ -221,7 +222,7 @@ static bool read_hidden_items(struct experiment_loader *loader, struct experimen
         int control = experiment_find_control(experiment, word);
         uint32_t measures = 0;
         for (int i = 0; i < experiment->measure_count; i++)
-            if (experiment->measures[i].probe == experiment_find_probe(experiment, word))
+            if (experiment->measures[i].probe == experiment_find_measured_metric(experiment, word))
                 measures |= bitset_make_single(i);
         if (control != EXPERIMENT_NONE)
             mask->controls |= bitset_make_single(control);

@@ -130,11 +130,11 @@ bool loader_read_hint(struct experiment_loader *loader, struct words *hint)
     return read_translated_text(loader, TEXT_MAX_CELLS, hint);
 }
 
-int loader_add_probe(struct experiment_loader *loader, const char *metric)
+int loader_add_measured_metric(struct experiment_loader *loader, const char *metric)
 {
     struct experiment *experiment = loader->experiment;
     struct metric_name name;
-    int index = experiment_find_probe(experiment, metric);
+    int index = experiment_find_measured_metric(experiment, metric);
     if (index != EXPERIMENT_NONE)
         return index;
     if (!metric_name_parse(&name, metric) || name.variants[0] || name.scope == OWNER_SEARCH) {
@@ -172,8 +172,8 @@ static bool check_placeholder(void *user, const char *placeholder, struct text *
                   experiment_find_value(&experiment->controls[check->tab], row) == EXPERIMENT_NONE))
         check->failed = !loader_fail_with_error(check->loader, ERROR_EXPLORE_ROW, row, NULL);
     else
-        check->failed =
-            loader_add_probe(check->loader, colon ? colon + 1 : placeholder) == EXPERIMENT_NONE;
+        check->failed = loader_add_measured_metric(
+                            check->loader, colon ? colon + 1 : placeholder) == EXPERIMENT_NONE;
     return true;
 }
 
@@ -248,5 +248,5 @@ bool loader_read_condition(struct experiment_loader *loader, const char *text,
         return loader_fail_with_error(loader, ERROR_EXPLORE_CONDITION, text, NULL);
     *condition = (struct experiment_condition){loader_copy_string(loader, text, strlen(text)),
                                                loader->command.line};
-    return loader_add_probe(loader, command_word(&words, 0)) != EXPERIMENT_NONE;
+    return loader_add_measured_metric(loader, command_word(&words, 0)) != EXPERIMENT_NONE;
 }

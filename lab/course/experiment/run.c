@@ -67,7 +67,7 @@ static bool run_plan_commands(struct experiment_run *run, int action)
 }
 
 /* A mark copies the world, so a run has one only if a metric is measured from it. */
-static bool needs_warm_up_mark(const struct experiment *experiment)
+static bool needs_metric_baseline_after_warm_up(const struct experiment *experiment)
 {
     for (int i = 0; experiment->warm_up_ns && i < experiment->probe_count; i++)
         if (metric_name_of(experiment->probes[i].metric).form != METRIC_NOW)
@@ -100,8 +100,8 @@ static bool host_has_scheduled_command(const struct experiment_run *run, uint32_
     return false;
 }
 
-static bool is_target_ready(const struct experiment_run *run, const char *name,
-                            const struct component *target)
+static bool can_apply_command_to_component(const struct experiment_run *run, const char *name,
+                                           const struct component *target)
 {
     const struct verb *verb = verb_find(name);
     if (verb->effect == EFFECT_RECOVERY && (verb->flags & VERB_STARTS))
@@ -131,7 +131,8 @@ static bool are_action_targets_valid(const struct experiment_run *run, int actio
                 return true; /* The later commands may name what this one creates. */
             if (!find_command_target(world, &part, 0, &id))
                 continue;
-            if (!id || (checks_state && !is_target_ready(run, verb, component_at(world, id))))
+            if (!id || (checks_state &&
+                        !can_apply_command_to_component(run, verb, component_at(world, id))))
                 return false;
             /* After a stop or a start, the next commands meet another state than this one. */
             if (verb_has(verb, VERB_STARTS | VERB_INTERRUPTS) && !verb_has(verb, VERB_PARTITIONS))
@@ -170,7 +171,7 @@ static void record_hosts_with_scheduled_commands(struct experiment_run *run, int
                     component_at(world, id)->machine, session_now(run->session) + delay_ns};
 }
 
-bool experiment_run_force_action(struct experiment_run *run, int action)
+bool experiment_run_apply_action_unchecked(struct experiment_run *run, int action)
 {
     assert(action >= 0 && action < run->experiment->action_count);
     record_hosts_with_scheduled_commands(run, action);
@@ -179,7 +180,7 @@ bool experiment_run_force_action(struct experiment_run *run, int action)
 
 /* --- The run ---------------------------------------------------------------------------------- */
 
-static void read_probe_metrics(struct experiment_run *run, bool before)
+static void store_measured_metric_values(struct experiment_run *run, bool before)
 {
     const struct experiment *experiment = run->experiment;
     for (int i = 0; i < experiment->probe_count; i++) {
@@ -194,9 +195,10 @@ bool experiment_run_open(struct experiment_run *run, const struct experiment *ex
                          const struct experiment_plan *plan, struct session_options options)
 {
     struct error error = {0};
-    assert(plan_is_complete(experiment, plan));
-    *run = (struct experiment_run){
-        .experiment = experiment, .plan = *plan, .is_warm = !needs_warm_up_mark(experiment)};
+    assert(plan_has_all_typed_numbers(experiment, plan));
+    *run = (struct experiment_run){.experiment = experiment,
+                                   .plan = *plan,
+                                   .is_warm = !needs_metric_baseline_after_warm_up(experiment)};
     options.file = experiment->path;
     options.events_max = EXPERIMENT_MAX_EVENTS;
     run->session = session_open(experiment->world, strlen(experiment->world), &options, &error);
@@ -246,9 +248,9 @@ bool experiment_run_advance(struct experiment_run *run, uint64_t until_ns, uint6
             continue;
         }
         if (run->next_fault == 0)
-            read_probe_metrics(run, true);
+            store_measured_metric_values(run, true);
         if (experiment_run_allows_action(run, fault->action))
-            experiment_run_force_action(run, fault->action);
+            experiment_run_apply_action_unchecked(run, fault->action);
         else
             run->result.skipped |= bitset_make_single(run->next_fault);
         run->next_fault++;
@@ -272,7 +274,7 @@ void experiment_run_measure_results(struct experiment_run *run)
     const struct experiment *experiment = run->experiment;
     if (run->result.error.id)
         return;
-    read_probe_metrics(run, false);
+    store_measured_metric_values(run, false);
     run->result.ends_in_outage = is_any_client_down(session_variant(run->session, 0)->world);
     for (int i = 0; i < experiment->condition_count; i++)
         if (session_holds_in(run->session, 0, experiment->conditions[i].text, &(struct value){0},
@@ -329,7 +331,7 @@ char *experiment_make_script(const struct experiment *experiment,
     struct text script = {xcalloc(bytes, 1), bytes, 0, false};
     struct script_line line;
     uint64_t now_ns = 0;
-    bool is_warm = !needs_warm_up_mark(experiment);
+    bool is_warm = !needs_metric_baseline_after_warm_up(experiment);
     text_printf(&script, TITLE_KO "%s\n", experiment->title.in[LANGUAGE_KO]);
     for (struct script_cursor cursor = {.rest = experiment->world}; script_next(&cursor, &line);)
         text_printf(&script, "%.*s\n", (int)line.bytes, line.text);

@@ -45,7 +45,7 @@ bool experiment_run_has_action_targets(const struct experiment_run *run, int act
 /* Returns whether they exist, and the targets are now in a state that allows the action. */
 bool experiment_run_allows_action(const struct experiment_run *run, int action);
 /* Runs the action's commands now, even if it is not allowed. A failure is the run's error. */
-bool experiment_run_force_action(struct experiment_run *run, int action);
+bool experiment_run_apply_action_unchecked(struct experiment_run *run, int action);
 
 /* Appends "FILE:LINE:COLUMN: ..." for a run that has failed. */
 void experiment_append_error(struct text *to, const struct experiment *experiment,

@@ -35,7 +35,7 @@ static void open_selected(struct model *model)
 {
     if (!sandbox_open(model, sandbox_of(model)->cursor))
         return;
-    list_return_enable(model);
+    enable_return_to_sandbox_list(model);
     if (model->session)
         model_start_system(model);
     else
@@ -82,7 +82,7 @@ static void release_sandbox_state(struct model *model)
 
 static bool do_background_work(struct model *model)
 {
-    list_return_complete_if_pending(model);
+    return_to_sandbox_list_if_pending(model);
     return spof_marks_advance_search(model);
 }
 
@@ -94,7 +94,7 @@ static const struct action keys[] = {
     {0}};
 static const struct action offers[] = {
     {"s", IN_HELP, {"sandbox", "샌드박스"}, .call = show_list, .on = SHOWS_LESSONS}, {0}};
-static const struct listener listener = {.left = list_return_disable,
+static const struct listener listener = {.left = disable_return_to_sandbox_list,
                                          .closed = release_sandbox_state,
                                          .looked = sandbox_update_view_after_edit,
                                          .work = do_background_work};

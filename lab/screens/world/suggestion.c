@@ -15,7 +15,7 @@
 static struct plan suggested_plan; /* It is too large for the stack. */
 
 /* Replaces one name in the caller's lists of targets, and keeps the other targets. */
-static void plan_target_replacement(struct plan *plan, const struct suggestion *suggestion)
+static void plan_replacing_call_target(struct plan *plan, const struct suggestion *suggestion)
 {
     static const char *const keys[] = {"to", "calls", "calls_optional", "cache", "sessions"};
     uint32_t caller = component_find(plan->world, suggestion->component);
@@ -55,7 +55,7 @@ static const char *build_suggested_plan(const struct model *model)
     if (suggestion.action == SUGGEST_COMMAND)
         plan_line(&suggested_plan, "%s", suggestion.command);
     else if (suggestion.action == SUGGEST_REDIRECT)
-        plan_target_replacement(&suggested_plan, &suggestion);
+        plan_replacing_call_target(&suggested_plan, &suggestion);
     else
         plan_add(&suggested_plan, model_world(model), ADD_PUBSUB, suggestion.component);
     return suggested_plan.used && !suggested_plan.refusal ? suggestion.label : NULL;

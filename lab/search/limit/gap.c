@@ -19,7 +19,7 @@ static uint64_t bisect_loads(uint64_t low, uint64_t high)
     return sum / 2 + (sum % 4 == 3); /* A half is rounded to the even number. */
 }
 
-uint64_t gap_choose_load(const struct gap *gap, uint64_t start, uint64_t max)
+uint64_t bisection_choose_next_load(const struct gap *gap, uint64_t start, uint64_t max)
 {
     if (!gap->high && !gap->low)
         return start;
@@ -38,7 +38,8 @@ uint64_t gap_choose_load(const struct gap *gap, uint64_t start, uint64_t max)
     return high < gap->high ? high : low > gap->low ? low : 0;
 }
 
-void gap_record_verdict(struct gap *gap, uint64_t load, const struct limit_verdict *verdict)
+void bisection_record_load_verdict(struct gap *gap, uint64_t load,
+                                   const struct limit_verdict *verdict)
 {
     assert(load != 0); /* A bound of 0 means that it is not known yet. */
     bool held = !verdict || verdict->held;

@@ -15,8 +15,9 @@ struct gap {
 };
 
 /* Returns the load to try next, or 0 if the gap is as small as it will be. */
-uint64_t gap_choose_load(const struct gap *gap, uint64_t start, uint64_t max);
+uint64_t bisection_choose_next_load(const struct gap *gap, uint64_t start, uint64_t max);
 /* Moves one of the bounds to `load`.  `verdict` is NULL for a pass that is only assumed. */
-void gap_record_verdict(struct gap *gap, uint64_t load, const struct limit_verdict *verdict);
+void bisection_record_load_verdict(struct gap *gap, uint64_t load,
+                                   const struct limit_verdict *verdict);
 
 #endif

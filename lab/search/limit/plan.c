@@ -19,8 +19,8 @@
 static void step_choose_length(const struct limit_bench *bench, struct gap gap,
                                struct limit_step *step)
 {
-    gap_record_verdict(&gap, step->load, NULL);
-    bool is_last = gap_choose_load(&gap, 0, bench->setup.raised.most) == 0;
+    bisection_record_load_verdict(&gap, step->load, NULL);
+    bool is_last = bisection_choose_next_load(&gap, 0, bench->setup.raised.most) == 0;
     step->short_ns = !limit_allows_short_run(bench, step->load)     ? 0
                      : is_last && step->purpose == LIMIT_FOR_SEARCH ? TIME_NEVER
                                                                     : SHORT_SEARCH_NS;
@@ -31,13 +31,13 @@ static void step_choose_length(const struct limit_bench *bench, struct gap gap,
  */
 static void next_foresee(struct limit_bench *bench, struct gap gap, struct limit_step step)
 {
-    gap_record_verdict(&gap, step.load, NULL);
+    bisection_record_load_verdict(&gap, step.load, NULL);
     for (unsigned unknown = 0; unknown < (gap.high ? AHEAD_MOST : 1);) {
-        if (!(step.load = gap_choose_load(&gap, 0, bench->setup.raised.most)))
+        if (!(step.load = bisection_choose_next_load(&gap, 0, bench->setup.raised.most)))
             return;
         step_choose_length(bench, gap, &step);
         const struct limit_verdict *verdict = limit_foresee(bench, &step);
-        gap_record_verdict(&gap, step.load, verdict);
+        bisection_record_load_verdict(&gap, step.load, verdict);
         unknown += !verdict;
     }
 }
@@ -58,7 +58,7 @@ static bool gap_narrow(struct limit_search *search, uint64_t start, uint32_t mov
     struct limit_step step = {.changes = &search->changes,
                               .purpose = moved ? LIMIT_FOR_MOVED : LIMIT_FOR_SEARCH};
     *gap = (struct gap){0};
-    while ((step.load = gap_choose_load(gap, start, result->raised.most))) {
+    while ((step.load = bisection_choose_next_load(gap, start, result->raised.most))) {
         step_choose_length(&search->bench, *gap, &step);
         const struct limit_verdict *verdict = step_ask(&search->bench, step, in_full);
         if (!verdict) {
@@ -66,7 +66,7 @@ static bool gap_narrow(struct limit_search *search, uint64_t start, uint32_t mov
             next_foresee(&search->bench, *gap, step);
             return false;
         }
-        gap_record_verdict(gap, step.load, verdict);
+        bisection_record_load_verdict(gap, step.load, verdict);
         /* Behind a wall the search begins at twice what held: that much may be refused. */
         bool too_bold = moved && moved != WITHOUT_CURES && step.load == start;
         if (verdict->refused ? !too_bold : gap->broke && gap->broke->refused)

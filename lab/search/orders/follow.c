@@ -63,8 +63,8 @@ void race_finish_step(struct race_run *run, int index)
     run->finished[run->finished_count++] = (uint8_t)index;
 }
 
-static bool is_held_run_of_request(const struct race_run *run, int index,
-                                   const struct held_run *held)
+static bool is_paused_handler_of_request(const struct race_run *run, int index,
+                                         const struct held_run *held)
 {
     const struct race_request *request = &run->race->requests[index];
     const struct race_side *side = &run->sides[index];
@@ -79,18 +79,18 @@ static bool is_held_run_of_request(const struct race_run *run, int index,
 }
 
 /* A client's request is sent by its first move, which then runs its first line. */
-static void attach_held_run_to_request(struct race_run *run, int index, struct held_run *held)
+static void attach_paused_handler_to_request(struct race_run *run, int index, struct held_run *held)
 {
     struct world *world = race_get_world(run);
     assert(!run->sides[index].run.origin.run);
     if (run->race->requests[index].is_retry && run->sides[0].run.origin.request) {
         held->origin.request = run->sides[0].run.origin.request;
-        hold_mark_run_as_retry(world, held, held->origin.request);
+        mark_paused_handler_as_retry(world, held, held->origin.request);
     }
     *(index ? &run->watch.b : &run->watch.a) = held->origin.request;
     if (run->sides[index].step < 0 || held->state != HOLD_READY)
         return;
-    hold_release_run(world, held);
+    resume_paused_handler(world, held);
     held->state = HOLD_BUSY;
 }
 
@@ -106,11 +106,11 @@ static enum side_state find_request_state(struct race_run *run, int index)
 {
     struct race_side *side = &run->sides[index];
     uint32_t client = run->race->requests[index].client;
-    for (struct held_run held = {0}; hold_find_next_run(race_get_world(run), &held);) {
-        if (!is_held_run_of_request(run, index, &held))
+    for (struct held_run held = {0}; find_next_handler_in_step_mode(race_get_world(run), &held);) {
+        if (!is_paused_handler_of_request(run, index, &held))
             continue;
         if (!side->run.origin.run)
-            attach_held_run_to_request(run, index, &held);
+            attach_paused_handler_to_request(run, index, &held);
         side->run = held;
         return held.state == HOLD_READY  ? SIDE_READY
                : held.state == HOLD_BUSY ? SIDE_BUSY
@@ -166,7 +166,7 @@ void race_advance_time(struct race_run *run, uint64_t time_ns)
     advance_race_clock(run, time_ns);
 }
 
-static bool is_any_request_busy(const struct race_run *run)
+static bool is_any_request_executing(const struct race_run *run)
 {
     return run->sides[0].state == SIDE_BUSY || run->sides[1].state == SIDE_BUSY;
 }
@@ -176,12 +176,13 @@ void race_wait_until_idle(struct race_run *run)
 {
     const uint64_t start_ns = session_now(run->session);
     do {
-        while (is_any_request_busy(run) && session_now(run->session) < start_ns + BUSY_MAX_NS &&
+        while (is_any_request_executing(run) &&
+               session_now(run->session) < start_ns + BUSY_MAX_NS &&
                advance_race_clock(run, get_next_tick_ns(run, start_ns)))
             continue;
     } while (advance_race_clock(
                  run, QUIET_NS + min_u64(session_now(run->session) - start_ns, 10 * QUIET_NS)) &&
-             is_any_request_busy(run) && session_now(run->session) < start_ns + BUSY_MAX_NS);
+             is_any_request_executing(run) && session_now(run->session) < start_ns + BUSY_MAX_NS);
 }
 
 bool race_wait_for_state_change(struct race_run *run, uint64_t max_ns)

@@ -23,7 +23,7 @@ struct order_search {
 };
 
 /* Returns false if the set has the signature already. */
-static bool add_signature(uint64_t *slots, uint32_t slot_count, uint64_t signature)
+static bool insert_signature_into_hash_set(uint64_t *slots, uint32_t slot_count, uint64_t signature)
 {
     uint32_t slot = (uint32_t)(signature >> 32) % slot_count;
     assert(signature != 0);
@@ -40,14 +40,14 @@ static void grow_search_capacity(struct order_search *search)
     uint64_t *slots = xcalloc(2 * (size_t)capacity, sizeof *slots);
     for (uint32_t i = 0; i < 2 * search->capacity; i++)
         if (search->signatures[i])
-            add_signature(slots, 2 * capacity, search->signatures[i]);
+            insert_signature_into_hash_set(slots, 2 * capacity, search->signatures[i]);
     free(search->signatures);
     search->signatures = slots;
     search->prefixes = xrealloc(search->prefixes, capacity * sizeof *search->prefixes);
     search->capacity = capacity;
 }
 
-static void queue_order_prefix(struct order_search *search, const char *order, char move)
+static void queue_execution_order_prefix(struct order_search *search, const char *order, char move)
 {
     if (search->prefix_count == search->limit) {
         search->has_gaps = true;
@@ -66,7 +66,7 @@ struct order_search *order_search_open(const struct race *race, uint32_t limit)
     assert(limit > 0);
     search->race = race;
     search->limit = limit;
-    queue_order_prefix(search, "", 0);
+    queue_execution_order_prefix(search, "", 0);
     return search;
 }
 
@@ -90,7 +90,7 @@ static void play_default_moves(struct order_search *search)
             move = 'b';
         for (const char *other = letters; *other; other++)
             if (*other != move)
-                queue_order_prefix(search, run->order, *other);
+                queue_execution_order_prefix(search, run->order, *other);
         race_play_move(run, move);
     }
 }
@@ -103,7 +103,7 @@ static int count_request_switches(const char *order)
     return count;
 }
 
-static void keep_order_if_shortest(char shortest[ORDER_BYTES], const char *order)
+static void keep_execution_order_if_shortest(char shortest[ORDER_BYTES], const char *order)
 {
     size_t length = strlen(order), best = strlen(shortest);
     if (!best || length < best ||
@@ -111,7 +111,7 @@ static void keep_order_if_shortest(char shortest[ORDER_BYTES], const char *order
         memcpy(shortest, order, length + 1);
 }
 
-static void count_order_outcome(struct order_search *search)
+static void count_execution_order_outcome(struct order_search *search)
 {
     const struct race_run *run = &search->run;
     struct order_counts *counts = &search->counts;
@@ -121,19 +121,20 @@ static void count_order_outcome(struct order_search *search)
     if (run->outcome == ORDER_ERROR || run->outcome == ORDER_TOO_LONG)
         return;
     if (run->outcome != ORDER_SAFE)
-        keep_order_if_shortest(run->outcome == ORDER_BROKEN ? counts->shortest_broken
-                                                            : counts->shortest_deadlock,
-                               run->order);
+        keep_execution_order_if_shortest(run->outcome == ORDER_BROKEN ? counts->shortest_broken
+                                                                      : counts->shortest_deadlock,
+                                         run->order);
     /* Each played order adds at most one signature, so the set always has a free slot. */
     assert(counts->orders < search->capacity);
-    if (!add_signature(search->signatures, 2 * search->capacity, race_hash_order(run) | 1))
+    if (!insert_signature_into_hash_set(search->signatures, 2 * search->capacity,
+                                        race_hash_execution_order(run) | 1))
         return;
     counts->orders++;
     counts->broken += run->outcome == ORDER_BROKEN;
     counts->deadlocks += run->outcome == ORDER_DEADLOCK;
 }
 
-const struct race_run *order_search_play_next(struct order_search *search)
+const struct race_run *order_search_play_next_execution_order(struct order_search *search)
 {
     if (search->next == search->prefix_count || search->counts.error.id) {
         search->counts.is_complete = !search->has_gaps;
@@ -144,7 +145,7 @@ const struct race_run *order_search_play_next(struct order_search *search)
          *move && search->run.outcome == ORDER_UNFINISHED; move++)
         race_play_move(&search->run, *move);
     play_default_moves(search);
-    count_order_outcome(search);
+    count_execution_order_outcome(search);
     return &search->run;
 }
 

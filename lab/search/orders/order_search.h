@@ -13,7 +13,7 @@
 #define ORDER_SEARCH_LIMIT 20000 /* Played orders, of which those with waits may count as one. */
 
 struct order_counts {
-    uint32_t orders; /* Those with different signatures (race_hash_order). */
+    uint32_t orders; /* Those with different signatures (race_hash_execution_order). */
     uint32_t broken, deadlocks;
     bool is_complete; /* It has played every order, so zero broken ones means that the race is safe.
                        */
@@ -28,7 +28,7 @@ struct order_search;
 struct order_search *order_search_open(const struct race *race, uint32_t limit);
 void order_search_close(struct order_search *search); /* Accepts NULL. */
 /* Plays one more order, and returns its run until the next call. Returns NULL when it is over. */
-const struct race_run *order_search_play_next(struct order_search *search);
+const struct race_run *order_search_play_next_execution_order(struct order_search *search);
 const struct order_counts *order_search_get_counts(const struct order_search *search);
 
 #endif

@@ -93,7 +93,7 @@ static void check_invariants(struct race_run *run)
 
 /* A request that a deadlock has ended leaves its work undone, which may break an invariant too. If
  * the request went on instead, a broken invariant is the worse news. */
-static void decide_order_outcome(struct race_run *run)
+static void decide_execution_order_outcome(struct race_run *run)
 {
     assert(run->outcome == ORDER_UNFINISHED);
     struct world *world = race_get_world(run);
@@ -102,7 +102,7 @@ static void decide_order_outcome(struct race_run *run)
         is_fatal |= name_lookup(world, run->sides[i].outcome) == NAME_DEADLOCK;
     const struct race_side sides[RACE_SIDES] = {run->sides[0], run->sides[1]};
     for (int i = 0; i < RACE_SIDES; i++) {
-        hold_stop_step_mode(world, run->race->requests[i].route);
+        route_stop_single_stepping(world, run->race->requests[i].route);
         run->sides[i].state = SIDE_ENDED;
     }
     race_advance_time(run, run->race->settle_ns);
@@ -168,7 +168,7 @@ static void finish_move(struct race_run *run, int mover, uint64_t wait_ns)
     if (run->outcome != ORDER_UNFINISHED)
         return;
     if (!has_line_to_run(run) && !has_wait_move_available(run))
-        decide_order_outcome(run);
+        decide_execution_order_outcome(run);
     else if (run->move_count == ORDER_MAX_MOVES)
         run->outcome = ORDER_TOO_LONG;
 }
@@ -214,7 +214,7 @@ static void start_request_line(struct race_run *run, int index, struct order_ste
     side->step = run->move_count - 1;
     side->line_count++;
     if (side->state == SIDE_READY) {
-        hold_release_run(race_get_world(run), &side->run);
+        resume_paused_handler(race_get_world(run), &side->run);
     } else {
         side->sent_ns = session_now(run->session);
         text_printf(&TEXT(line), "rush %s 1 within 1us",
@@ -257,7 +257,7 @@ void race_play_move(struct race_run *run, char letter)
     finish_move(run, side, move ? move->wait_ns : 0);
 }
 
-int race_play_order(struct race_run *run, const char *order)
+int race_play_execution_order(struct race_run *run, const char *order)
 {
     int count = 0;
     for (; race_allows_move(run, order[count]); count++)
@@ -265,7 +265,7 @@ int race_play_order(struct race_run *run, const char *order)
     return count;
 }
 
-uint64_t race_hash_order(const struct race_run *run)
+uint64_t race_hash_execution_order(const struct race_run *run)
 {
     uint64_t hash = hash_add_bytes(HASH_START, &run->outcome, sizeof run->outcome);
     for (int i = 0; i < run->finished_count; i++) {

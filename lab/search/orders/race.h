@@ -120,10 +120,10 @@ bool race_allows_move(const struct race_run *run, char letter);
 /* Plays a move that is possible. If none is possible afterwards, the order gets its outcome. */
 void race_play_move(struct race_run *run, char letter);
 /* Plays the moves up to the first that is impossible, and returns how many there were. */
-int race_play_order(struct race_run *run, const char *order);
+int race_play_execution_order(struct race_run *run, const char *order);
 /* Two orders have the same signature if the same steps ended in the same sequence with the same
  * results, so that they differ at most in when a wait began. */
-uint64_t race_hash_order(const struct race_run *run);
+uint64_t race_hash_execution_order(const struct race_run *run);
 
 const struct race_move *race_find_move(const struct race *race, char key); /* Or NULL. */
 

@@ -54,7 +54,7 @@ static void fan_out_add_consumer_writes(struct fan_out_traffic *posts, const str
     }
 }
 
-void look_measure_fan_out(struct look_fan_out *fan_out, const struct world *world)
+void measure_fan_out_traffic(struct look_fan_out *fan_out, const struct world *world)
 {
     uint64_t max_runs[2] = {0};
     *fan_out = (struct look_fan_out){0};

@@ -17,6 +17,6 @@ struct look_fan_out {
     struct fan_out_traffic reads; /* The busiest of the other clients, and its Redis reads. */
 };
 
-void look_measure_fan_out(struct look_fan_out *fan_out, const struct world *world);
+void measure_fan_out_traffic(struct look_fan_out *fan_out, const struct world *world);
 
 #endif

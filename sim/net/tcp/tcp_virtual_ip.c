@@ -32,17 +32,19 @@ struct diverted_segment {
 };
 static_assert(sizeof(struct diverted_segment) == sizeof(struct payload), "rides in its event");
 
-static struct vector *virtual_ip_get_rows(const struct world *world)
+static struct vector *virtual_ip_get_connection_table(const struct world *world)
 {
     return &((struct network_state *)component_state(world, world->network))->virtual_ip_rows;
 }
 
 /* Returns NULL unless a standby has held the connection's address during its life. */
-static struct virtual_ip_row *virtual_ip_find_row(const struct world *world, uint32_t index)
+static struct virtual_ip_row *virtual_ip_find_connection_entry(const struct world *world,
+                                                               uint32_t index)
 {
-    if (index >= virtual_ip_get_rows(world)->count)
+    if (index >= virtual_ip_get_connection_table(world)->count)
         return NULL;
-    struct virtual_ip_row *row = vector_at(&world->region, virtual_ip_get_rows(world), index);
+    struct virtual_ip_row *row =
+        vector_at(&world->region, virtual_ip_get_connection_table(world), index);
     return row->connection == slab_handle(&world->region, SLAB_CONNECTION, index) ? row : NULL;
 }
 
@@ -67,7 +69,7 @@ uint32_t virtual_ip_resolve(const struct world *world, uint32_t address, uint32_
 /* Returns the component that gets the client's segments in place of the peer, or 0. */
 static uint32_t virtual_ip_find_new_holder(const struct world *world, uint32_t index)
 {
-    const struct virtual_ip_row *row = virtual_ip_find_row(world, index);
+    const struct virtual_ip_row *row = virtual_ip_find_connection_entry(world, index);
     const struct component *owner = row == NULL ? NULL : component_at(world, row->address);
     if (owner == NULL || owner->kind == KIND_NONE || owner->order != row->address_order)
         return 0;
@@ -77,11 +79,12 @@ static uint32_t virtual_ip_find_new_holder(const struct world *world, uint32_t i
 
 void virtual_ip_track_connection(struct world *world, uint32_t index, uint32_t address)
 {
-    if (!vector_reach(&world->region, virtual_ip_get_rows(world), index,
+    if (!vector_reach(&world->region, virtual_ip_get_connection_table(world), index,
                       sizeof(struct virtual_ip_row)))
         return;
     struct tcp_end *client = &tcp_at(world, index)->ends[0];
-    *(struct virtual_ip_row *)vector_at(&world->region, virtual_ip_get_rows(world), index) =
+    *(struct virtual_ip_row *)vector_at(&world->region, virtual_ip_get_connection_table(world),
+                                        index) =
         (struct virtual_ip_row){.connection = slab_handle(&world->region, SLAB_CONNECTION, index),
                                 .address = address,
                                 .address_order = component_at(world, address)->order,
@@ -91,7 +94,7 @@ void virtual_ip_track_connection(struct world *world, uint32_t index, uint32_t a
 
 void virtual_ip_mark_dropped_by_firewall(const struct world *world, uint32_t index)
 {
-    struct virtual_ip_row *row = virtual_ip_find_row(world, index);
+    struct virtual_ip_row *row = virtual_ip_find_connection_entry(world, index);
     if (row != NULL)
         row->forgotten = 1;
 }
@@ -107,7 +110,7 @@ void tcp_address_take(struct world *world, uint32_t component, uint32_t holder)
         struct tcp_end *server = &tcp_at(world, i)->ends[1];
         if (tcp_at(world, i)->ends[0].component == 0 || is_exporter(tcp_at(world, i), 1))
             continue;
-        const struct virtual_ip_row *row = virtual_ip_find_row(world, i);
+        const struct virtual_ip_row *row = virtual_ip_find_connection_entry(world, i);
         if (row == NULL && holder != 0 && server->component == component)
             virtual_ip_track_connection(world, i, component);
         if (row == NULL || row->address != component || row->forgotten != 0 ||
@@ -176,7 +179,7 @@ static void diverted_segment_send(struct world *world, uint32_t way, struct segm
 enum segment_route virtual_ip_route_segment(struct world *world, const struct segment *segment,
                                             bool again)
 {
-    const struct virtual_ip_row *row = virtual_ip_find_row(world, segment->connection);
+    const struct virtual_ip_row *row = virtual_ip_find_connection_entry(world, segment->connection);
     if (row == NULL || segment->to == 0)
         return ROUTE_DROPPED;
     uint32_t holder = virtual_ip_find_new_holder(world, segment->connection);

@@ -153,15 +153,15 @@ static const struct store_loss *get_recorded_fault(const struct missing_search *
 static void count_write_if_missing(void *user, uint32_t write, uint32_t position)
 {
     const struct missing_search *search = user;
-    if (!survey_covers_write(search->survey, write) ||
+    if (!loss_scan_includes_write(search->survey, write) ||
         (search->others_hold_more && other_node_holds_write(search, write, position)))
         return;
     const struct store_loss *fault;
     uint32_t index = 0;
     while ((fault = get_recorded_fault(search, index)) != NULL && fault->from >= position)
         index++;
-    survey_add_missing_count(search->survey, 1,
-                             fault != NULL ? (enum ledger_cause)fault->cause : search->file_cause);
+    loss_scan_add_missing_write_count(
+        search->survey, 1, fault != NULL ? (enum ledger_cause)fault->cause : search->file_cause);
 }
 
 /* The files hold another history than the process did, so each key decides about its writes. */
@@ -195,11 +195,11 @@ void store_find_missing_writes(const struct world *world, uint32_t member,
         return;
     }
     /* Screens ask several times a second, so the common cases need no pass over the writes. */
-    const uint64_t asked = survey_count_writes(survey);
-    if (!search.others_hold_more && !survey_needs_causes(survey)) {
+    const uint64_t asked = loss_scan_get_stored_write_count(survey);
+    if (!search.others_hold_more && !loss_scan_needs_loss_causes(survey)) {
         if (prefix == 0 || asked == journal_above(world, id, 0)) {
-            survey_add_missing_count(survey, prefix == 0 ? asked : journal_above(world, id, prefix),
-                                     search.file_cause);
+            loss_scan_add_missing_write_count(
+                survey, prefix == 0 ? asked : journal_above(world, id, prefix), search.file_cause);
             return;
         }
     }

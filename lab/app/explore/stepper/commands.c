@@ -37,7 +37,8 @@ bool listing_table_has_one_row(const struct world *world, uint32_t table)
 }
 
 /* In SQL, a request's own terms are named parameters, because `id` is a column there. */
-static void append_term(const struct command_printer *printer, const struct route_term *term)
+static void append_expression_operand(const struct command_printer *printer,
+                                      const struct route_term *term)
 {
     if (term->type == TERM_NUMBER)
         text_add_i64(printer->to, term->number);
@@ -53,15 +54,15 @@ static void append_term(const struct command_printer *printer, const struct rout
         text_printf(printer->to, printer->column ? ":%s" : "%s", route_terms[term->type]);
 }
 
-static void append_expression(const struct command_printer *printer,
-                              const struct route_expression *expression)
+static void append_route_expression(const struct command_printer *printer,
+                                    const struct route_expression *expression)
 {
     bool is_sql_equality = printer->column && expression->op == OPERATOR_EQUAL;
-    append_term(printer, &expression->left);
+    append_expression_operand(printer, &expression->left);
     if (expression->op == OPERATOR_NONE)
         return;
     text_printf(printer->to, " %s ", is_sql_equality ? "=" : route_operators[expression->op]);
-    append_term(printer, &expression->right);
+    append_expression_operand(printer, &expression->right);
 }
 
 /* --- SQL -------------------------------------------------------------------------------------- */
@@ -75,12 +76,12 @@ static void append_where_clause(const struct command_printer *printer,
     bool has_key = step->key.type != TERM_ABSENT && !is_only_row;
     if (has_key) {
         text_add(printer->to, step->key.is_list ? " WHERE id IN (" : " WHERE id = ");
-        append_term(printer, &step->key);
+        append_expression_operand(printer, &step->key);
         text_add(printer->to, step->key.is_list ? ")" : "");
     }
     if (step->where.left.type != TERM_ABSENT) {
         text_add(printer->to, has_key ? " AND " : " WHERE ");
-        append_expression(printer, &step->where);
+        append_route_expression(printer, &step->where);
     }
 }
 
@@ -98,7 +99,7 @@ static void append_select_statement(const struct command_printer *printer,
         text_printf(printer->to, " LIMIT %u", step->limit);
     if (step->limit && step->key.type != TERM_ABSENT) {
         text_add(printer->to, " OFFSET ");
-        append_term(printer, &step->key);
+        append_expression_operand(printer, &step->key);
     }
     text_add(printer->to, step->flags & STEP_NO_KEY       ? " FOR NO KEY UPDATE"
                           : step->flags & STEP_FOR_UPDATE ? " FOR UPDATE"
@@ -117,15 +118,15 @@ static void append_sql_statement(struct command_printer printer, const struct ro
         text_printf(printer.to, "INSERT INTO %s VALUES (%s", table,
                     step->key.type == TERM_ABSENT ? "DEFAULT" : "");
         if (step->key.type != TERM_ABSENT)
-            append_term(&printer, &step->key);
+            append_expression_operand(&printer, &step->key);
         if (step->value.left.type != TERM_ABSENT) {
             text_add(printer.to, ", ");
-            append_expression(&printer, &step->value);
+            append_route_expression(&printer, &step->value);
         }
         text_add(printer.to, ")");
     } else if (step->type == STEP_UPDATE) {
         text_printf(printer.to, "UPDATE %s SET %s = ", table, printer.column);
-        append_expression(&printer, &step->value);
+        append_route_expression(&printer, &step->value);
         append_where_clause(&printer, step);
     } else {
         text_printf(printer.to, "DELETE FROM %s", table);
@@ -154,7 +155,7 @@ static void append_key_name(const struct command_printer *printer, const char *b
     if (step->key.type == TERM_ABSENT)
         return;
     text_add(printer->to, ":");
-    append_term(printer, &step->key);
+    append_expression_operand(printer, &step->key);
 }
 
 static void append_expiry_option(struct text *to, uint64_t ttl_ns)
@@ -178,7 +179,7 @@ static void append_redis_command(const struct command_printer *printer,
                     step);
     if (has_value) {
         text_add(printer->to, " ");
-        append_expression(printer, &step->value);
+        append_route_expression(printer, &step->value);
     }
     text_add(printer->to, step->flags & STEP_NX ? " NX" : "");
     if (step->type == STEP_SET)
@@ -233,7 +234,7 @@ static void append_step_command(const struct command_printer *printer,
         text_printf(printer->to, "POST %s/%s", name_text(printer->world, step->targets),
                     step->route ? component_at(printer->world, step->route)->name : "");
     } else if (step->type == STEP_ASSIGN) {
-        append_expression(printer, &step->value);
+        append_route_expression(printer, &step->value);
     } else {
         route_print_step(printer->to, printer->world, printer->code, step);
     }
@@ -249,20 +250,21 @@ void listing_append_command(struct text *to, const struct experiment *experiment
                         step->is_rollback);
 }
 
-void listing_append_line(struct text *to, const struct experiment *experiment,
-                         const struct race_run *run, int side, unsigned index, bool is_rollback)
+void listing_append_code_line(struct text *to, const struct experiment *experiment,
+                              const struct race_run *run, int side, unsigned index,
+                              bool is_rollback)
 {
     const struct command_printer printer = {to, experiment, race_get_world(run),
                                             listing_get_route_definition(run, side), NULL};
     const struct route_line *line = &printer.code->lines[index];
     if (line->condition.left.type != TERM_ABSENT) {
         text_add(to, "if (");
-        append_expression(&printer, &line->condition);
+        append_route_expression(&printer, &line->condition);
         text_add(to, ") ");
     } else if (line->iterator) {
         text_printf(to, "for (%s : ",
                     name_text(printer.world, printer.code->variables[line->iterator - 1]));
-        append_term(&printer, &line->list);
+        append_expression_operand(&printer, &line->list);
         text_add(to, ") ");
     }
     if (line->variable)

@@ -21,8 +21,8 @@ static const char *get_deadlock_heading(enum language language)
     return tr(language, "Deadlock", "데드락");
 }
 
-static void build_orders_table(struct orders_table *table, const struct model *model,
-                               const struct canvas *canvas, struct rect area)
+static void build_execution_orders_table(struct orders_table *table, const struct model *model,
+                                         const struct canvas *canvas, struct rect area)
 {
     const struct explore *explore = explore_get_state(model);
     int label_columns = 0, share_columns = SHARE_COLUMNS, end = area.column + area.columns - 1;
@@ -56,8 +56,9 @@ static void build_orders_table(struct orders_table *table, const struct model *m
 
 /* A row that fits has a dot for each order. Where a dot stands for several orders, a kind that has
  * any order still gets a dot, so that a rare failure shows. */
-static void draw_order_dots(const struct orders_table *table, struct canvas *canvas, int row,
-                            const struct order_counts *counts)
+static void draw_execution_order_outcome_dots(const struct orders_table *table,
+                                              struct canvas *canvas, int row,
+                                              const struct order_counts *counts)
 {
     const struct {
         uint32_t count;
@@ -78,8 +79,8 @@ static void draw_order_dots(const struct orders_table *table, struct canvas *can
     }
 }
 
-static void draw_orders_row(const struct orders_table *table, struct canvas *canvas,
-                            struct rect line, int index, enum language language)
+static void draw_execution_orders_table_row(const struct orders_table *table, struct canvas *canvas,
+                                            struct rect line, int index, enum language language)
 {
     const struct order_row *row = table->results[index];
     bool is_selected = index == table->selected;
@@ -105,15 +106,16 @@ static void draw_orders_row(const struct orders_table *table, struct canvas *can
                      is_selected ? STYLE_STRONG : STYLE_TEXT, table->labels[index]);
     if (!row || !row->counts.orders || row->counts.error.id)
         return;
-    draw_order_dots(table, canvas, line.row, &row->counts);
+    draw_execution_order_outcome_dots(table, canvas, line.row, &row->counts);
     if (table->deadlock_end)
         ui_right(canvas, line.row, table->deadlock_end,
                  row->counts.deadlocks ? STYLE_WARN | STYLE_BOLD : STYLE_TEXT,
                  GROUPED(row->counts.deadlocks));
 }
 
-static void draw_orders_headings(const struct orders_table *table, const struct model *model,
-                                 struct canvas *canvas, struct rect area, bool scrolls)
+static void draw_execution_orders_table_headings(const struct orders_table *table,
+                                                 const struct model *model, struct canvas *canvas,
+                                                 struct rect area, bool scrolls)
 {
     const enum language language = model->language;
     int start = ui_right(canvas, area.row, table->share_end, STYLE_MUTED,
@@ -142,20 +144,20 @@ static void draw_orders_headings(const struct orders_table *table, const struct 
 void stepper_draw_table(const struct model *model, struct canvas *canvas, struct rect area)
 {
     struct orders_table table;
-    build_orders_table(&table, model, canvas, area);
+    build_execution_orders_table(&table, model, canvas, area);
     int room = area.rows - 1, pitch = canvas->phone ? TAP_ROWS : canvas->large ? 2 : 1;
     while (pitch > 1 && pitch * table.count > room)
         pitch--;
     int visible = ui_min(table.count, room), top = area.row + 1 + (pitch > 1);
     int first = ui_max(0, ui_min(table.selected - visible / 2, table.count - visible));
-    draw_orders_headings(&table, model, canvas, area, visible < table.count);
+    draw_execution_orders_table_headings(&table, model, canvas, area, visible < table.count);
     for (int i = 0; i < visible; i++) {
         struct rect line = {top + i * pitch, area.column, 1, area.columns};
         if (first + i == table.selected)
             ui_slab(canvas, line, STYLE_SURFACE, pitch > 1 && line.row + 1 < area.row + area.rows);
         else if (pitch == TAP_ROWS)
             ui_slab(canvas, line, STYLE_BAND, true);
-        draw_orders_row(&table, canvas, line, first + i, model->language);
+        draw_execution_orders_table_row(&table, canvas, line, first + i, model->language);
     }
     /* The padding of the selected row would erase the targets of its neighbors. */
     for (int i = 0; i < visible; i++)

@@ -42,21 +42,22 @@ static bool has_made_move(const struct model *model)
     return explore_get_state(model)->position.order[0] != 0;
 }
 
-static void clear_order(struct model *model)
+static void clear_played_moves(struct model *model)
 {
     if (has_made_move(model))
-        stepper_play_order(model, "");
+        stepper_play_execution_order(model, "");
 }
 
-static bool can_play_unsafe_order(const struct model *model)
+static bool can_play_unsafe_execution_order(const struct model *model)
 {
     return stepper_shows_table(explore_get_state(model)) &&
-           stepper_get_unsafe_order(explore_get_state(model));
+           stepper_get_unsafe_execution_order(explore_get_state(model));
 }
 
-static void play_unsafe_order(struct model *model)
+static void play_unsafe_execution_order(struct model *model)
 {
-    stepper_play_order(model, stepper_get_unsafe_order(explore_get_state(model)));
+    stepper_play_execution_order(model,
+                                 stepper_get_unsafe_execution_order(explore_get_state(model)));
 }
 
 static bool can_show_hint(const struct model *model)
@@ -76,14 +77,14 @@ void stepper_show_hint(struct model *model)
     if (has_unseen_hint(model)) {
         get_stepper(model)->shows_hint = true;
         if (get_stepper(model)->run.outcome != ORDER_UNFINISHED)
-            clear_order(model);
+            clear_played_moves(model);
         return;
     }
-    while (!stepper_get_unsafe_order(explore_get_state(model)) &&
-           order_rows_search_slice(&get_stepper(model)->rows))
+    while (!stepper_get_unsafe_execution_order(explore_get_state(model)) &&
+           order_rows_search_for_time_slice(&get_stepper(model)->rows))
         continue;
-    if (stepper_get_unsafe_order(explore_get_state(model)))
-        play_unsafe_order(model);
+    if (stepper_get_unsafe_execution_order(explore_get_state(model)))
+        play_unsafe_execution_order(model);
 }
 
 static const char *get_hint_label(const struct model *model)
@@ -107,10 +108,10 @@ void stepper_press_main_button(struct model *model)
         explore_go_to_tour_stop(model, explore->position.stop + (step.kind == STEPPER_NEXT_STOP));
         break;
     case STEPPER_START_OVER:
-        clear_order(model);
+        clear_played_moves(model);
         break;
     case STEPPER_PLAY_UNSAFE:
-        play_unsafe_order(model);
+        play_unsafe_execution_order(model);
         break;
     case STEPPER_NEXT_ROW:
         stepper_choose_row(model, step.index);
@@ -126,7 +127,7 @@ void stepper_press_main_button(struct model *model)
 
 /* --- The table -------------------------------------------------------------------------------- */
 
-static bool has_other_rows(const struct model *model)
+static bool shows_multiple_table_rows(const struct model *model)
 {
     return stepper_shows_table(explore_get_state(model)) &&
            stepper_list_rows(explore_get_state(model), (int[STEPPER_ROWS]){0}) > 1;
@@ -139,7 +140,7 @@ void stepper_select_adjacent_row(struct model *model, int by)
         index++;
     if (get_stepper(model)->is_editing)
         code_editor_step(model, by);
-    else if (has_other_rows(model))
+    else if (shows_multiple_table_rows(model))
         stepper_choose_row(model, rows[step_within((uint32_t)index, by, (uint32_t)count - 1)]);
 }
 
@@ -158,7 +159,7 @@ void stepper_click_item(struct model *model, int32_t item)
             stepper_choose_row(model, rows[i]);
 }
 
-static bool has_other_settings(const struct model *model)
+static bool shows_multiple_setting_tabs(const struct model *model)
 {
     return stepper_shows_table(explore_get_state(model)) &&
            explore_list_tabs(explore_get_state(model), (int[EXPERIMENT_CONTROLS]){0}) > 1;
@@ -169,7 +170,7 @@ static bool can_switch_to_table(const struct model *model)
     return explore_is_phone_sized(model) && stepper_shows_table(explore_get_state(model));
 }
 
-static void toggle_orders_table(struct model *model)
+static void toggle_execution_orders_table(struct model *model)
 {
     get_stepper(model)->shows_orders = !get_stepper(model)->shows_orders;
 }
@@ -217,10 +218,10 @@ int stepper_list_buttons(const struct model *model, struct ui_button buttons[STE
                                                     : tr(language, "All orders", "모든 순서")};
     if (can_show_hint(model))
         buttons[count++] = (struct ui_button){.key = "h", .label = get_hint_label(model)};
-    if (can_play_unsafe_order(model) && !explore_is_touring(explore) &&
+    if (can_play_unsafe_execution_order(model) && !explore_is_touring(explore) &&
         stepper_get_next_step(explore).kind != STEPPER_PLAY_UNSAFE)
         buttons[count++] = (struct ui_button){
-            .key = "p", .label = stepper_get_unsafe_order_label(explore, language)};
+            .key = "p", .label = stepper_get_play_unsafe_button_label(explore, language)};
     if (can_open_editor(model))
         buttons[count++] =
             (struct ui_button){.key = "e", .label = tr(language, "Edit the code", "코드 수정")};
@@ -270,7 +271,7 @@ static const struct action *list_move_keys(const struct model *model)
     return rows;
 }
 
-static enum listing get_stepper_skip_key_listing(const struct model *model)
+static enum listing get_stepper_skip_key_hint_placement(const struct model *model)
 {
     return stepper_get_next_step(explore_get_state(model)).kind == STEPPER_LEAVE ? IN_HELP
                                                                                  : ON_LINE;
@@ -303,29 +304,30 @@ static const struct action order_keys[] = {
      .by = 1,
      .second = 'j',
      .shown = "↑↓",
-     .useful = has_other_rows},
+     .useful = shows_multiple_table_rows},
     {"Up", UNLISTED, .step = screen_step, .by = -1, .second = 'k'},
     {"Tab",
      ON_LINE,
      {"other settings", "다른 설정"},
      .step = explore_cycle_tab,
      .by = 1,
-     .here = has_other_settings},
-    {"Shift Tab", UNLISTED, .step = explore_cycle_tab, .by = -1, .here = has_other_settings},
+     .here = shows_multiple_setting_tabs},
+    {"Shift Tab", UNLISTED, .step = explore_cycle_tab, .by = -1,
+     .here = shows_multiple_setting_tabs},
     {"]",
      ON_LINE,
      {"skip to the question", "질문으로 건너뛰기"},
      .call = explore_skip_to_next_step,
      .here = explore_has_next_step,
-     .listed = get_stepper_skip_key_listing},
+     .listed = get_stepper_skip_key_hint_placement},
     {.also = no_move_keys, .also_listed_by = list_move_keys},
-    {"R", IF_ROOM, {"start over", "처음부터"}, .call = clear_order, .useful = has_made_move},
+    {"R", IF_ROOM, {"start over", "처음부터"}, .call = clear_played_moves, .useful = has_made_move},
     {"h", IN_HELP, {"hint", "힌트"}, .call = stepper_show_hint, .here = can_show_hint},
     {"p",
      IN_HELP,
      {"play an unsafe order", "문제 순서 재현"},
-     .call = play_unsafe_order,
-     .here = can_play_unsafe_order},
+     .call = play_unsafe_execution_order,
+     .here = can_play_unsafe_execution_order},
     {"e",
      IN_HELP,
      {"edit the code", "코드 수정"},
@@ -334,7 +336,7 @@ static const struct action order_keys[] = {
     {"O",
      IN_HELP,
      {"all orders", "모든 순서"},
-     .call = toggle_orders_table,
+     .call = toggle_execution_orders_table,
      .here = can_switch_to_table},
     {"T",
      IN_HELP,
@@ -345,7 +347,7 @@ static const struct action order_keys[] = {
      IF_ROOM,
      {"copy a link", "링크 복사"},
      .call = explore_copy_link,
-     .listed = explore_get_optional_key_listing},
+     .listed = explore_get_optional_key_hint_placement},
     {"M",
      IN_HELP,
      {"menu", "메뉴"},

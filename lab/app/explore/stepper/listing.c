@@ -61,7 +61,7 @@ void listing_append_result(struct text *to, const struct race_run *run,
         text_add(to, "false");
 }
 
-static enum line_mark get_step_mark(const struct order_step *step)
+static enum line_mark get_line_mark_for_step_status(const struct order_step *step)
 {
     static const enum line_mark marks[] = {[ORDER_STEP_UNDER_WAY] = MARK_WAITS,
                                            [ORDER_STEP_DONE] = MARK_DONE,
@@ -103,13 +103,14 @@ void listing_build_for_request(struct request_listing *listing, const struct exp
         const struct route_line *source = &code->lines[i];
         bool is_next = has_next && i == listing->current;
         *line = (struct listed_line){.mark = is_next     ? MARK_NEXT
-                                             : latest[i] ? get_step_mark(latest[i])
+                                             : latest[i] ? get_line_mark_for_step_status(latest[i])
                                                          : MARK_NONE,
                                      .can_have_result =
                                          step_has_trait(source->step.type, TRAIT_RESULT) ||
                                          source->condition.left.type != TERM_ABSENT};
-        listing_append_line(&TEXT(line->text), experiment, run, side, (unsigned)i,
-                            is_next ? state->run.has_failed : latest[i] && latest[i]->is_rollback);
+        listing_append_code_line(&TEXT(line->text), experiment, run, side, (unsigned)i,
+                                 is_next ? state->run.has_failed
+                                         : latest[i] && latest[i]->is_rollback);
         if (!latest[i])
             continue;
         listing_append_result(&TEXT(line->result), run, latest[i], false, language);

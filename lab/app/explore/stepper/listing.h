@@ -13,8 +13,9 @@ const struct route_definition *listing_get_route_definition(const struct race_ru
 
 /* --- Commands (commands.c) -------------------------------------------------------------------- */
 
-void listing_append_line(struct text *to, const struct experiment *experiment,
-                         const struct race_run *run, int side, unsigned index, bool is_rollback);
+void listing_append_code_line(struct text *to, const struct experiment *experiment,
+                              const struct race_run *run, int side, unsigned index,
+                              bool is_rollback);
 /* Appends only the command that a step ran, without `if`, `for` and `catch`. */
 void listing_append_command(struct text *to, const struct experiment *experiment,
                             const struct race_run *run, const struct order_step *step);

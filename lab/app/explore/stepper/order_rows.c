@@ -9,8 +9,8 @@
 _Static_assert(ORDER_CACHED_ROWS >= 2 * ORDER_WANTED_ROWS,
                "A request must not evict a row that is wanted or being searched.");
 
-const struct order_row *order_rows_find(const struct order_rows *rows,
-                                        const struct race_version *version)
+const struct order_row *order_rows_find_cached_result(const struct order_rows *rows,
+                                                      const struct race_version *version)
 {
     for (int i = 0; i < ORDER_CACHED_ROWS; i++)
         if (rows->cache[i].last_use &&
@@ -30,10 +30,10 @@ static void stop_search(struct order_rows *rows)
     rows->race.start = NULL;
 }
 
-static struct order_row *find_or_add_order_row(struct order_rows *rows,
-                                               const struct race_version *version)
+static struct order_row *find_or_add_cached_search_result(struct order_rows *rows,
+                                                          const struct race_version *version)
 {
-    const struct order_row *found = order_rows_find(rows, version);
+    const struct order_row *found = order_rows_find_cached_result(rows, version);
     struct order_row *row = found ? &rows->cache[found - rows->cache] : rows->cache;
     for (int i = 1; !found && i < ORDER_CACHED_ROWS; i++)
         row = rows->cache[i].last_use < row->last_use ? &rows->cache[i] : row;
@@ -44,8 +44,8 @@ static struct order_row *find_or_add_order_row(struct order_rows *rows,
     return row;
 }
 
-void order_rows_request(struct order_rows *rows, const struct experiment *experiment,
-                        const struct race_version *versions, int count)
+void order_rows_queue_searches(struct order_rows *rows, const struct experiment *experiment,
+                               const struct race_version *versions, int count)
 {
     bool wants_searched = false;
     assert(count <= ORDER_WANTED_ROWS);
@@ -53,7 +53,7 @@ void order_rows_request(struct order_rows *rows, const struct experiment *experi
     rows->experiment = experiment;
     rows->wanted_count = count;
     for (int i = 0; i < count; i++) {
-        rows->wanted[i] = find_or_add_order_row(rows, &versions[i]);
+        rows->wanted[i] = find_or_add_cached_search_result(rows, &versions[i]);
         wants_searched |= rows->wanted[i] == rows->searched;
     }
     if (!wants_searched)
@@ -68,12 +68,12 @@ static struct order_row *find_next_unfinished_row(const struct order_rows *rows)
     return NULL;
 }
 
-bool order_rows_are_busy(const struct order_rows *rows)
+bool order_rows_have_unfinished_search(const struct order_rows *rows)
 {
     return find_next_unfinished_row(rows) != NULL;
 }
 
-bool order_rows_search_slice(struct order_rows *rows)
+bool order_rows_search_for_time_slice(struct order_rows *rows)
 {
     struct order_row *row = rows->searched ? rows->searched : find_next_unfinished_row(rows);
     if (!row)
@@ -87,7 +87,7 @@ bool order_rows_search_slice(struct order_rows *rows)
         rows->search = row->is_done ? NULL : order_search_open(&rows->race, ORDER_SEARCH_LIMIT);
     }
     for (int moves = 0; !row->is_done && moves < SLICE_MOVES;) {
-        const struct race_run *run = order_search_play_next(rows->search);
+        const struct race_run *run = order_search_play_next_execution_order(rows->search);
         row->counts = *order_search_get_counts(rows->search);
         row->is_done = !run;
         moves += run ? 1 + run->move_count : 0;
@@ -97,7 +97,7 @@ bool order_rows_search_slice(struct order_rows *rows)
     return true;
 }
 
-void order_rows_clear(struct order_rows *rows)
+void order_rows_clear_cache(struct order_rows *rows)
 {
     stop_search(rows);
     memset(rows, 0, sizeof *rows);

@@ -29,18 +29,18 @@ struct order_rows {
 };
 
 /* Makes these the rows to search, the first one first. */
-void order_rows_request(struct order_rows *rows, const struct experiment *experiment,
-                        const struct race_version *versions, int count);
+void order_rows_queue_searches(struct order_rows *rows, const struct experiment *experiment,
+                               const struct race_version *versions, int count);
 /* Returns NULL if the row has not been requested. */
-const struct order_row *order_rows_find(const struct order_rows *rows,
-                                        const struct race_version *version);
-bool order_rows_are_busy(const struct order_rows *rows);
+const struct order_row *order_rows_find_cached_result(const struct order_rows *rows,
+                                                      const struct race_version *version);
+bool order_rows_have_unfinished_search(const struct order_rows *rows);
 /* Does a few milliseconds of work, and returns false if all requested rows were done already. */
-bool order_rows_search_slice(struct order_rows *rows);
-void order_rows_clear(struct order_rows *rows);
+bool order_rows_search_for_time_slice(struct order_rows *rows);
+void order_rows_clear_cache(struct order_rows *rows);
 
 /* Only a complete search can show that. */
-static inline bool order_row_is_safe(const struct order_row *row)
+static inline bool are_all_execution_orders_safe(const struct order_row *row)
 {
     return row->counts.is_complete && !row->counts.broken && !row->counts.deadlocks;
 }

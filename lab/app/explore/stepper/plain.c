@@ -13,8 +13,9 @@
 
 /* --- The table and the moves ------------------------------------------------------------------ */
 
-static void format_order_row_cells(char cells[TABLE_COLUMNS][EXPLORE_LABEL_BYTES],
-                                   const struct explore *explore, int value, enum language language)
+static void format_search_result_cells(char cells[TABLE_COLUMNS][EXPLORE_LABEL_BYTES],
+                                       const struct explore *explore, int value,
+                                       enum language language)
 {
     const struct order_row *row = stepper_find_row(explore, value);
     char label[EXPLORE_LABEL_BYTES] = "";
@@ -43,7 +44,7 @@ void stepper_append_table(struct text *to, const struct explore *explore, enum l
     text_add(&TEXT(cells[0][3]), tr(language, "Deadlock", "데드락"));
     for (int i = 0; i < count; i++) {
         const struct order_row *row = stepper_find_row(explore, rows[i]);
-        format_order_row_cells(cells[1 + i], explore, rows[i], language);
+        format_search_result_cells(cells[1 + i], explore, rows[i], language);
         has_stopped |= row && row->is_done && !row->counts.error.id && !row->counts.is_complete;
     }
     for (int i = 0; i < (1 + count) * TABLE_COLUMNS; i++)
@@ -92,8 +93,8 @@ void stepper_append_moves(struct text *to, const struct explore *explore, enum l
             continue;
         }
         text_printf(to, "%c  ", 'A' + step->side);
-        listing_append_line(to, explore->experiment, run, step->side, step->line,
-                            step->is_rollback);
+        listing_append_code_line(to, explore->experiment, run, step->side, step->line,
+                                 step->is_rollback);
         listing_append_result(&TEXT(result), run, step, false, language);
         if (step->has_waited && step->status != ORDER_STEP_UNDER_WAY)
             text_printf(to,
@@ -150,8 +151,8 @@ static void append_available_commands(struct text *to, const struct explore *exp
     if (stepper_has_challenge(explore))
         text_add(to, explore->stepper->shows_hint ? tr(language, "h: Show me\n", "h: 정답 보기\n")
                                                   : tr(language, "h: Hint\n", "h: 힌트\n"));
-    else if (stepper_shows_table(explore) && stepper_get_unsafe_order(explore))
-        text_printf(to, "p: %s\n", stepper_get_unsafe_order_label(explore, language));
+    else if (stepper_shows_table(explore) && stepper_get_unsafe_execution_order(explore))
+        text_printf(to, "p: %s\n", stepper_get_play_unsafe_button_label(explore, language));
     stepper_append_step_label(&TEXT(label), explore, language);
     if (!label[0])
         return;
@@ -196,16 +197,16 @@ static bool play_typed_moves(struct model *model, const char *order)
 static bool run_stepper_input_line(struct model *model, const char *line)
 {
     struct explore *explore = explore_get_state(model);
-    const char *unsafe = stepper_get_unsafe_order(explore);
+    const char *unsafe = stepper_get_unsafe_execution_order(explore);
     char order[ORDER_BYTES];
     if (!line[0]) {
         stepper_press_main_button(model);
     } else if (strcmp(line, "h") == 0 && stepper_has_challenge(explore)) {
         stepper_show_hint(model);
     } else if (strcmp(line, "p") == 0 && unsafe && stepper_shows_table(explore)) {
-        stepper_play_order(model, unsafe);
+        stepper_play_execution_order(model, unsafe);
     } else if (strcmp(line, "R") == 0) {
-        stepper_play_order(model, "");
+        stepper_play_execution_order(model, "");
     } else if (experiment_parse_execution_order(explore->experiment, line, order,
                                                 &(struct error){0})) {
         return play_typed_moves(model, order);

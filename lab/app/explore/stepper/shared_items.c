@@ -124,7 +124,7 @@ static void add_redis_key_or_lock_item(struct item_list *list, const struct rout
         text_add(&value, is_lock ? tr(list->language, "free", "없음") : "null");
 }
 
-static void add_measure_items(struct item_list *list, const struct experiment_plan *plan)
+static void add_metric_value_items(struct item_list *list, const struct experiment_plan *plan)
 {
     const struct experiment *experiment = list->experiment;
     for (int i = 0; i < experiment->measure_count; i++) {
@@ -144,7 +144,7 @@ int listing_collect_shared_items(struct shared_item items[SHARED_ITEMS_MAX],
                                  enum language language)
 {
     struct item_list list = {items, 0, experiment, run, language};
-    add_measure_items(&list, plan);
+    add_metric_value_items(&list, plan);
     for (int side = 0; side < RACE_SIDES; side++) {
         const struct route_definition *code = listing_get_route_definition(run, side);
         for (unsigned i = 0; i < code->line_count; i++) {

@@ -20,14 +20,14 @@ void stepper_close(struct explore *explore)
     if (!explore->stepper)
         return;
     close_race(explore->stepper);
-    order_rows_clear(&explore->stepper->rows);
+    order_rows_clear_cache(&explore->stepper->rows);
     free(explore->stepper);
     explore->stepper = NULL;
 }
 
 /* An order only ever grows or is played again from the start, because a run cannot go back. A move
  * that is impossible, as a link may have, ends the order there. */
-static void sync_run_with_order(struct explore *explore)
+static void replay_moves_missing_from_run(struct explore *explore)
 {
     struct stepper *stepper = explore->stepper;
     struct explore_position *position = &explore->position;
@@ -38,7 +38,7 @@ static void sync_run_with_order(struct explore *explore)
     }
     if (!run->session || strncmp(run->order, position->order, (size_t)run->move_count) != 0)
         race_run_open(run, &stepper->race);
-    race_play_order(run, position->order + run->move_count);
+    race_play_execution_order(run, position->order + run->move_count);
     position->order[run->move_count] = 0;
     assert(strcmp(position->order, run->order) == 0);
     if (run->outcome == ORDER_ERROR) {
@@ -54,7 +54,7 @@ void stepper_set_impossible_move_error(struct error *error, const char *order, s
 {
     char shown[ORDER_BYTES] = "";
     assert(index < strlen(order));
-    stepper_append_order(&TEXT(shown), order);
+    stepper_append_execution_order(&TEXT(shown), order);
     error_set(error, ERROR_RACE_IMPOSSIBLE, 0, shown, GROUPED(index + 1));
 }
 
@@ -69,21 +69,21 @@ bool stepper_find_impossible_move(const struct explore *explore, const char *ask
 }
 
 /* The selected row comes first, because the hint and the main button depend on it. */
-static void request_order_rows(struct explore *explore)
+static void queue_execution_order_searches(struct explore *explore)
 {
     struct race_version versions[ORDER_WANTED_ROWS] = {explore->stepper->version};
     int rows[STEPPER_ROWS], count = stepper_list_rows(explore, rows);
     for (int i = 0; i < count; i++) {
         const struct explore_position position = stepper_get_row_position(explore, rows[i]);
-        versions[1 + i] = stepper_get_race_version(explore, &position);
+        versions[1 + i] = stepper_get_race_configuration(explore, &position);
     }
-    order_rows_request(&explore->stepper->rows, explore->experiment, versions,
-                       explore->is_preview ? 0 : 1 + count);
+    order_rows_queue_searches(&explore->stepper->rows, explore->experiment, versions,
+                              explore->is_preview ? 0 : 1 + count);
 }
 
-void stepper_sync_with_position(struct explore *explore, bool has_entered_stop)
+void stepper_sync_with_explore_state(struct explore *explore, bool has_entered_stop)
 {
-    const struct race_version version = stepper_get_race_version(explore, &explore->position);
+    const struct race_version version = stepper_get_race_configuration(explore, &explore->position);
     const struct experiment_stop *stop = explore_get_tour_stop(explore);
     if (!explore->stepper)
         explore->stepper = xcalloc(1, sizeof *explore->stepper);
@@ -101,8 +101,8 @@ void stepper_sync_with_position(struct explore *explore, bool has_entered_stop)
         if (stop && stop->order && !explore->position.order[0])
             text_add(&TEXT(stepper->script), stop->order);
     }
-    sync_run_with_order(explore);
-    request_order_rows(explore);
+    replay_moves_missing_from_run(explore);
+    queue_execution_order_searches(explore);
 }
 
 void stepper_make_move(struct model *model, char letter)
@@ -118,7 +118,7 @@ void stepper_make_move(struct model *model, char letter)
     explore_move_to_position(model, &next);
 }
 
-void stepper_play_order(struct model *model, const char *order)
+void stepper_play_execution_order(struct model *model, const char *order)
 {
     struct explore_position next = explore_get_state(model)->position;
     struct stepper *stepper = explore_get_state(model)->stepper;
@@ -144,7 +144,7 @@ static void play_script_move(struct explore *explore)
     size_t played = strlen(explore->position.order);
     assert(played < strlen(stepper->script));
     text_add_bytes(&TEXT_CLEARED(explore->position.order), stepper->script, played + 1);
-    sync_run_with_order(explore);
+    replay_moves_missing_from_run(explore);
     if (strlen(explore->position.order) == played || !stepper->script[played + 1])
         stepper->script[0] = 0;
 }
@@ -163,6 +163,6 @@ void stepper_finish_autoplay_and_searches(struct explore *explore)
 {
     while (explore->stepper->script[0])
         play_script_move(explore);
-    while (order_rows_search_slice(&explore->stepper->rows))
+    while (order_rows_search_for_time_slice(&explore->stepper->rows))
         continue;
 }

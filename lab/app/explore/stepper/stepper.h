@@ -37,7 +37,7 @@ static inline bool stepper_is_open(const struct model *model)
 /* --- The position (state.c) ------------------------------------------------------------------- */
 
 /* Brings the race and the rows to Explore's position. */
-void stepper_sync_with_position(struct explore *explore, bool has_entered_stop);
+void stepper_sync_with_explore_state(struct explore *explore, bool has_entered_stop);
 void stepper_close(struct explore *explore);
 /* `index` is the position of the impossible move in the order, from 0. */
 void stepper_set_impossible_move_error(struct error *error, const char *order, size_t index);
@@ -46,7 +46,7 @@ bool stepper_find_impossible_move(const struct explore *explore, const char *ask
                                   struct error *error);
 /* Both do nothing if a move is impossible. The second starts from the first move, one at a time. */
 void stepper_make_move(struct model *model, char letter);
-void stepper_play_order(struct model *model, const char *order);
+void stepper_play_execution_order(struct model *model, const char *order);
 void stepper_choose_row(struct model *model, int row);
 /* Returns true if a move was played. */
 bool stepper_advance_autoplay(struct explore *explore, uint64_t elapsed_ns);
@@ -60,14 +60,14 @@ void stepper_finish_autoplay_and_searches(struct explore *explore);
 int stepper_list_rows(const struct explore *explore, int rows[STEPPER_ROWS]);
 int stepper_get_selected_row(const struct explore *explore);
 struct explore_position stepper_get_row_position(const struct explore *explore, int row);
-struct race_version stepper_get_race_version(const struct explore *explore,
-                                             const struct explore_position *position);
+struct race_version stepper_get_race_configuration(const struct explore *explore,
+                                                   const struct explore_position *position);
 /* Returns NULL while a tour withholds the row. */
 const struct order_row *stepper_find_row(const struct explore *explore, int row);
 bool stepper_has_challenge(const struct explore *explore); /* It has not been won yet. */
 bool stepper_shows_table(const struct explore *explore);
 /* Returns the selected row's shortest order that is not safe, or NULL. */
-const char *stepper_get_unsafe_order(const struct explore *explore);
+const char *stepper_get_unsafe_execution_order(const struct explore *explore);
 
 struct stepper_step {
     enum {
@@ -90,7 +90,8 @@ void stepper_make_caption(struct explore_caption *caption, const struct explore 
                           enum language language);
 void stepper_append_step_label(struct text *to, const struct explore *explore,
                                enum language language);
-const char *stepper_get_unsafe_order_label(const struct explore *explore, enum language language);
+const char *stepper_get_play_unsafe_button_label(const struct explore *explore,
+                                                 enum language language);
 void stepper_append_row_label(struct text *to, const struct explore *explore, int row,
                               enum language language);
 void stepper_append_request_title(struct text *to, const struct explore *explore, int side,
@@ -104,7 +105,7 @@ const char *stepper_get_violation_heading(const struct explore *explore, enum la
 /* Appends "20 of 30", with a `+` if there are more orders. */
 void stepper_append_violation_count(struct text *to, const struct order_row *row,
                                     enum language language);
-void stepper_append_order(struct text *to, const char *order); /* "AAxBB" */
+void stepper_append_execution_order(struct text *to, const char *order); /* "AAxBB" */
 
 /* --- Keys (keys.c) and the editor (editor.c) -------------------------------------------------- */
 

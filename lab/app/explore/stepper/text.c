@@ -7,7 +7,7 @@
 
 /* --- Labels ----------------------------------------------------------------------------------- */
 
-void stepper_append_order(struct text *to, const char *order)
+void stepper_append_execution_order(struct text *to, const char *order)
 {
     for (; *order; order++)
         text_add_char(
@@ -102,10 +102,11 @@ void stepper_append_move_label(struct text *to, const struct explore *explore, c
                     'A' + side);
 }
 
-const char *stepper_get_unsafe_order_label(const struct explore *explore, enum language language)
+const char *stepper_get_play_unsafe_button_label(const struct explore *explore,
+                                                 enum language language)
 {
     const struct order_row *row =
-        order_rows_find(&explore->stepper->rows, &explore->stepper->version);
+        order_rows_find_cached_result(&explore->stepper->rows, &explore->stepper->version);
     return row && !row->counts.broken ? tr(language, "Play a deadlock", "데드락 재현")
                                       : tr(language, "Play an unsafe order", "문제 순서 재현");
 }
@@ -136,7 +137,7 @@ void stepper_append_step_label(struct text *to, const struct explore *explore,
         text_add(to, tr(language, "Try another order", "다른 순서로 다시"));
         break;
     case STEPPER_PLAY_UNSAFE:
-        text_add(to, stepper_get_unsafe_order_label(explore, language));
+        text_add(to, stepper_get_play_unsafe_button_label(explore, language));
         break;
     case STEPPER_NEXT_ROW:
         text_add(to, tr(language, "Try: ", "다음: "));
@@ -173,9 +174,9 @@ static bool fill_stepper_placeholder(void *user, const char *placeholder, struct
     const struct stepper_filler *filler = user;
     const struct explore *explore = filler->explore;
     const struct stepper *stepper = explore->stepper;
-    const struct order_row *row = order_rows_find(&stepper->rows, &stepper->version);
+    const struct order_row *row = order_rows_find_cached_result(&stepper->rows, &stepper->version);
     int control = experiment_find_control(explore->experiment, placeholder);
-    int probe = experiment_find_probe(explore->experiment, placeholder);
+    int probe = experiment_find_measured_metric(explore->experiment, placeholder);
     if (control != EXPERIMENT_NONE)
         explore_append_value_label(to, explore->experiment, &explore->position.plan, control,
                                    explore->position.plan.values[control], filler->language);
@@ -298,7 +299,7 @@ void stepper_make_caption(struct explore_caption *caption, const struct explore 
     const struct stepper *stepper = explore->stepper;
     const struct experiment_stop *stop =
         explore->position.uses_edits ? NULL : explore_get_tour_stop(explore);
-    const struct order_row *row = order_rows_find(&stepper->rows, &stepper->version);
+    const struct order_row *row = order_rows_find_cached_result(&stepper->rows, &stepper->version);
     const struct error *error = stepper->error.id                     ? &stepper->error
                                 : stepper->run.outcome == ORDER_ERROR ? &stepper->run.error
                                 : row && row->counts.error.id         ? &row->counts.error

@@ -45,7 +45,7 @@ static void add_packet_to_request(struct captured_requests *requests,
         request->packets[request->count++] = packet;
 }
 
-static bool is_payload_type(uint16_t type)
+static bool is_application_message_type(uint16_t type)
 {
     return type != 0 && type >> PROTOCOL_SHIFT != PROTOCOL_TLS && type != HTTP_PREFACE &&
            type != HTTP_SETTINGS_ACK;
@@ -79,7 +79,7 @@ static void add_tcp_segment(const struct stage *stage, struct captured_requests 
     struct captured_request *request = find_latest_request(requests, wire->connection);
     uint16_t type = segment->message_type;
     bool is_new = wire->opener && !wire->again;
-    bool is_payload = is_payload_type(type);
+    bool is_payload = is_application_message_type(type);
     if (is_new && ((wire->flags & WIRE_SYN) ||
                    (is_payload && segment->begins && (!request || request->has_request))))
         request = begin_captured_request(requests, wire->connection, wire->time_ns);
@@ -128,7 +128,7 @@ static void add_quic_datagram(const struct stage *stage, struct captured_request
     struct captured_request *request = find_latest_request(requests, datagram->connection);
     uint16_t type = datagram->message.type;
     bool is_data = datagram->type == DATAGRAM_DATA;
-    if (is_data && !is_payload_type(type))
+    if (is_data && !is_application_message_type(type))
         return;
     /* Until the response has been sent, the client can only be repeating itself. */
     if (datagram->opener && (is_data || datagram->type == DATAGRAM_INITIAL) &&
@@ -161,8 +161,9 @@ static void add_quic_datagram(const struct stage *stage, struct captured_request
     add_packet_to_request(requests, request, packet);
 }
 
-void captured_read_requests(const struct stage *stage, unsigned side, const struct endpoints *ends,
-                            struct captured_requests *requests)
+void read_requests_from_packet_capture(const struct stage *stage, unsigned side,
+                                       const struct endpoints *ends,
+                                       struct captured_requests *requests)
 {
     /* A capture with only QUIC datagrams has no scene, so endpoints_capture() would omit it. */
     const struct ladder_side *capture =
@@ -184,7 +185,7 @@ void captured_read_requests(const struct stage *stage, unsigned side, const stru
         requests->now_ns = ends->look->now_ns - requests->start_ns;
 }
 
-const char *captured_format_time(struct stage *stage, uint64_t time_ns)
+const char *format_packet_capture_time(struct stage *stage, uint64_t time_ns)
 {
     uint64_t tenths = time_ns / (MS_NS / 10), ms = time_ns / MS_NS;
     if (ms >= 10000)
@@ -195,7 +196,7 @@ const char *captured_format_time(struct stage *stage, uint64_t time_ns)
                        stage_count(stage, (int64_t)(ms >= 1000 ? ms / 10 * 10 : ms)));
 }
 
-enum style captured_get_phase_style(enum request_phase phase)
+enum style get_request_phase_style(enum request_phase phase)
 {
     return phase == PHASE_REQUEST ? STYLE_FLOW
            : phase == PHASE_CLOSE ? STYLE_MUTED

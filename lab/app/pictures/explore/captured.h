@@ -37,11 +37,12 @@ struct captured_requests {
     uint64_t round_trip_ns;
 };
 
-void captured_read_requests(const struct stage *stage, unsigned side, const struct endpoints *ends,
-                            struct captured_requests *requests);
+void read_requests_from_packet_capture(const struct stage *stage, unsigned side,
+                                       const struct endpoints *ends,
+                                       struct captured_requests *requests);
 /* Formats a time with three significant digits at most: "0.5 ms", "1,200 ms". */
-const char *captured_format_time(struct stage *stage, uint64_t time_ns);
-enum style captured_get_phase_style(enum request_phase phase);
+const char *format_packet_capture_time(struct stage *stage, uint64_t time_ns);
+enum style get_request_phase_style(enum request_phase phase);
 
 /* Draws the packets that open a request's connection, with one round trip in each row. */
 void flights_draw_handshake(struct stage *stage, const struct captured_request *request,

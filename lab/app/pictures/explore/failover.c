@@ -90,7 +90,7 @@ static void add_write_counts_to_box(struct stage *stage, const struct failover *
         box->lines[0] = box->short_lines[0] = SAY("no response", "응답 없음");
     box->dots = (struct ui_dots){
         .groups = {{lost, STYLE_BAD}, {box->state || stored < 0 ? 0 : stored, STYLE_FLOW}},
-        .capacity = shape_get_dot_capacity(stage, UINT64_MAX, view->acked)};
+        .capacity = shape_compute_writes_in_full_dot_grid(stage, UINT64_MAX, view->acked)};
 }
 
 static struct ui_box make_master_box(struct stage *stage, const struct failover *view, int columns)

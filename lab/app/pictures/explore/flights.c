@@ -70,7 +70,7 @@ static void draw_flight_arrow(struct canvas *canvas, struct rect line, const str
                               uint64_t now_ns, bool leftward)
 {
     const struct captured_packet *packet = &flight->last;
-    enum style style = packet->lost ? STYLE_BAD : captured_get_phase_style(packet->phase);
+    enum style style = packet->lost ? STYLE_BAD : get_request_phase_style(packet->phase);
     int last = line.columns - 1, head = last;
     if (now_ns < packet->arrival_ns)
         head = (int)((now_ns - packet->sent_ns) * (uint64_t)last /
@@ -97,13 +97,13 @@ static void draw_flight_time(struct stage *stage, struct canvas *canvas, int row
     uint64_t time_ns = packet->from_client ? packet->sent_ns : packet->arrival_ns;
     if (time_ns <= now_ns && (packet->from_client || !packet->lost))
         ui_right(canvas, row, end, is_response ? STYLE_STRONG : STYLE_MUTED,
-                 captured_format_time(stage, time_ns));
+                 format_packet_capture_time(stage, time_ns));
 }
 
 static void draw_phase_name(struct stage *stage, struct canvas *canvas, int row, int column,
                             enum request_phase phase)
 {
-    ui_text(canvas, row, column, 0, captured_get_phase_style(phase),
+    ui_text(canvas, row, column, 0, get_request_phase_style(phase),
             UI_FIT(canvas->columns - column, get_phase_name(stage, phase)));
 }
 
@@ -235,7 +235,7 @@ bool flights_draw_first_request(struct stage *stage, struct canvas *canvas)
     if (canvas->rows < 3 || canvas->columns < FLIGHTS_MIN_COLUMNS ||
         !endpoints_find(stage->looks[0], &ends))
         return false;
-    captured_read_requests(stage, 0, &ends, &requests);
+    read_requests_from_packet_capture(stage, 0, &ends, &requests);
     struct flights flights =
         group_packets_into_flights(stage, &requests.list[0], requests.now_ns, PHASE_CLOSE);
     /* Arrows in both directions are easier to read, so they are used if the response fits. */

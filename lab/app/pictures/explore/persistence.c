@@ -50,9 +50,10 @@ static void add_unsaved_writes_to_box(struct stage *stage, struct ui_box *box, i
         box->short_lines[0] =
             PRINT(UI_BAD("%s lost"), UI_BAD("%s건 유실"), redis_number(stage, STYLE_BAD, lost));
     }
-    box->dots = (struct ui_dots){.groups = {{lost, STYLE_BAD}, {held, STYLE_WARN}},
-                                 .capacity = shape_get_dot_capacity(stage, UINT64_MAX, lost + held),
-                                 .unit = redis_dot_unit(stage)};
+    box->dots = (struct ui_dots){
+        .groups = {{lost, STYLE_BAD}, {held, STYLE_WARN}},
+        .capacity = shape_compute_writes_in_full_dot_grid(stage, UINT64_MAX, lost + held),
+        .unit = redis_dot_unit(stage)};
 }
 
 static struct ui_box make_memory_box(struct stage *stage, const struct persistence *view,
@@ -203,8 +204,8 @@ static struct aof_layers make_aof_layers(struct stage *stage, const struct persi
     if (host) { /* The OS writes dirty pages back after this time, even without an fsync. */
         int64_t max_age_ns = stage_setting(stage, 0, host, "dirty_expire") +
                              stage_setting(stage, 0, host, "dirty_writeback");
-        layers.page_cache.dots.capacity =
-            shape_get_dot_capacity(stage, (uint64_t)max_age_ns, lost - buffer_lost + cached);
+        layers.page_cache.dots.capacity = shape_compute_writes_in_full_dot_grid(
+            stage, (uint64_t)max_age_ns, lost - buffer_lost + cached);
     }
     layers.page_cache.tag = SAY("in the OS", "OS 내부");
     layers.page_cache.state = has_power ? NULL : layers.buffer.state;

@@ -26,7 +26,7 @@ struct request_queries {
     int64_t rival_connections;
 };
 
-static int64_t count_line_round_trips(const struct code_line *line)
+static int64_t count_round_trips_of_code_line(const struct code_line *line)
 {
     return line->loops ? (int64_t)line->view.iterations : line->view.passed > 0;
 }
@@ -47,7 +47,7 @@ static bool read_request_queries(const struct look_code *code, struct request_qu
                 continue;
             assert(queries->count < CODE_LINES);
             queries->lines[queries->count++] = line;
-            queries->trips += count_line_round_trips(line);
+            queries->trips += count_round_trips_of_code_line(line);
             queries->time_ns += line->view.mean_ns;
         }
         if (i > 0 && running > queries->rival_connections) {
@@ -84,7 +84,7 @@ static void draw_query_row(struct stage *stage, struct canvas *canvas, struct re
                            const struct code_line *line, int code_columns)
 {
     const char *spring = line->spring[stage->model->language];
-    int64_t trips = count_line_round_trips(line);
+    int64_t trips = count_round_trips_of_code_line(line);
     int column = row.column + 2, room = row.columns - 2 - TRIP_COST_COLUMNS;
     ui_text(canvas, row.row, row.column, 0, get_round_trip_style(line),
             get_round_trip_glyph(canvas, line));
@@ -108,7 +108,7 @@ static int64_t draw_round_trip_dots(struct canvas *canvas, struct rect area,
     int across = (area.columns + pitch - 1) / pitch, slots = area.rows * across, drawn = 0;
     int64_t per_dot = queries->trips > slots ? (queries->trips + slots - 1) / slots : 1, sum = 0;
     for (int i = 0; i < queries->count; i++) {
-        sum += count_line_round_trips(queries->lines[i]);
+        sum += count_round_trips_of_code_line(queries->lines[i]);
         for (; drawn * per_dot < sum; drawn++)
             ui_text(canvas, area.row + drawn / across, area.column + pitch * (drawn % across), 0,
                     get_round_trip_style(queries->lines[i]),

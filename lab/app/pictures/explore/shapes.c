@@ -60,7 +60,8 @@ struct ui_wire shape_make_request_wire(struct stage *stage, const struct part *c
     return redis_request_wire(stage, 0, client, server);
 }
 
-int64_t shape_get_dot_capacity(const struct stage *stage, uint64_t max_ns, int64_t amount)
+int64_t shape_compute_writes_in_full_dot_grid(const struct stage *stage, uint64_t max_ns,
+                                              int64_t amount)
 {
     const struct look *look = stage->looks[0];
     const struct part *client = look_user(look);

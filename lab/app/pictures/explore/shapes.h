@@ -21,7 +21,8 @@ struct ui_wire shape_make_request_wire(struct stage *stage, const struct part *c
 
 /* Returns what a grid of dots stands for: the writes of the whole run, but of `max_ns` at most, so
  * that every value of a setting has the same scale.  It is doubled until it holds `amount`. */
-int64_t shape_get_dot_capacity(const struct stage *stage, uint64_t max_ns, int64_t amount);
+int64_t shape_compute_writes_in_full_dot_grid(const struct stage *stage, uint64_t max_ns,
+                                              int64_t amount);
 
 /* Returns an area of at most `rows` rows that is centered on the canvas's middle row. */
 struct rect shape_center_area(const struct canvas *canvas, int column, int columns, int rows);

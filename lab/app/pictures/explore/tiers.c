@@ -45,7 +45,7 @@ static const struct look_call *find_request_call(const struct look *look, const 
     return NULL;
 }
 
-static bool tiers_contain_part(const struct tiers *tiers, const struct part *part)
+static bool tiers_contain_component(const struct tiers *tiers, const struct part *part)
 {
     for (int i = 0; i < tiers->count; i++)
         for (int k = 0; k < tiers->list[i].count; k++)
@@ -68,7 +68,7 @@ static bool tier_calls_replica_group(const struct look *look, const struct tier 
 static bool is_process_without_tier(const struct tiers *tiers, const struct part *part)
 {
     return catalog[part->kind]->process && part->kind != KIND_SENTINEL &&
-           !tiers_contain_part(tiers, part);
+           !tiers_contain_component(tiers, part);
 }
 
 /* Returns false unless every process has a place. */

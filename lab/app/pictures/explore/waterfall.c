@@ -76,7 +76,7 @@ static bool read_waterfall_state(struct stage *stage, unsigned side, int columns
     if (!endpoints_find(stage->looks[side], &view->ends))
         return false;
     const struct captured_requests *requests = &view->requests;
-    captured_read_requests(stage, side, &view->ends, &view->requests);
+    read_requests_from_packet_capture(stage, side, &view->ends, &view->requests);
     uint64_t count = look_setting(view->ends.look, view->ends.client, "count"), end_ns = 0;
     bool shows_all = count > 0 && count <= CAPTURED_MAX_REQUESTS;
     int answered = 0;
@@ -128,7 +128,7 @@ static int convert_request_time_to_column(const struct waterfall *view,
 
 static struct bar_style get_bar_style(enum request_phase phase)
 {
-    enum style style = captured_get_phase_style(phase);
+    enum style style = get_request_phase_style(phase);
     const char *glyph = phase == PHASE_REQUEST ? "█" : phase == PHASE_TLS ? "░" : "▒";
     return (struct bar_style){style, STYLE_BASE, style, glyph};
 }
@@ -330,7 +330,7 @@ static void draw_total_time_labels(struct stage *stage, const struct waterfall *
                                    struct canvas *canvas, int rows)
 {
     int end = convert_time_to_column(view, view->total_ns), last = rows - 1;
-    const char *total = captured_format_time(stage, view->total_ns);
+    const char *total = format_packet_capture_time(stage, view->total_ns);
     if (view->total_ns && rows < canvas->rows) {
         draw_time_mark(stage, canvas, rows, end, STYLE_STRONG, total);
     } else if (view->total_ns &&
@@ -343,7 +343,7 @@ static void draw_total_time_labels(struct stage *stage, const struct waterfall *
     if (!view->previous_ns)
         return;
     const char *before =
-        PRINT("before: %s", "이전: %s", captured_format_time(stage, view->previous_ns));
+        PRINT("before: %s", "이전: %s", format_packet_capture_time(stage, view->previous_ns));
     if (rows < canvas->rows && view->previous_ns <= view->axis_ns &&
         draw_time_mark(stage, canvas, rows, convert_time_to_column(view, view->previous_ns),
                        STYLE_MUTED, before))
@@ -365,7 +365,7 @@ static void draw_time_axis(struct stage *stage, const struct waterfall *view, st
     if (row + 1 < canvas->rows)
         ui_repeat(canvas, row++, view->left, view->track, STYLE_LINE, "─");
     for (uint64_t time_ns = 0; time_ns <= view->axis_ns; time_ns += step_ns) {
-        const char *label = captured_format_time(stage, time_ns);
+        const char *label = format_packet_capture_time(stage, time_ns);
         int column =
             ui_max(view->left, convert_time_to_column(view, time_ns) - ui_width(label) / 2);
         shape_write_text_if_area_blank(
@@ -448,7 +448,7 @@ static unsigned count_handshakes(const struct stage *stage)
     unsigned count = 0;
     if (!endpoints_find(stage->looks[0], &ends))
         return 0;
-    captured_read_requests(stage, 0, &ends, &requests);
+    read_requests_from_packet_capture(stage, 0, &ends, &requests);
     for (int i = 0; i < requests.count; i++)
         count += request_has_handshake(&requests.list[i]);
     return count;

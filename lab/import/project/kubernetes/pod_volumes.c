@@ -2,8 +2,8 @@
 
 #include <string.h>
 
-static yaml_value list_find_named(const struct yaml *yaml, yaml_value list, const char *name_path,
-                                  const char *name)
+static yaml_value yaml_list_find_item_by_name(const struct yaml *yaml, yaml_value list,
+                                              const char *name_path, const char *name)
 {
     for (yaml_value item = yaml_first(yaml, list); item; item = yaml_next(yaml, item)) {
         const char *own = yaml_text(yaml, yaml_path(yaml, item, name_path));
@@ -28,9 +28,9 @@ void pod_volumes_read(const struct yaml *yaml, yaml_value workload, yaml_value c
             continue;
         /* A volumeClaimTemplate replaces a volume of the same name.  A name that neither defines
          * must come from a patch, so it counts as persistent too. */
-        const yaml_value volume = list_find_named(yaml, claims, "metadata.name", name)
+        const yaml_value volume = yaml_list_find_item_by_name(yaml, claims, "metadata.name", name)
                                       ? 0
-                                      : list_find_named(yaml, volumes, "name", name);
+                                      : yaml_list_find_item_by_name(yaml, volumes, "name", name);
         if (yaml_at(yaml, volume, "configMap") || yaml_at(yaml, volume, "secret") ||
             yaml_at(yaml, volume, "projected") || yaml_at(yaml, volume, "downwardAPI"))
             continue;

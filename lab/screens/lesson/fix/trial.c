@@ -76,7 +76,7 @@ static void sample(void *user)
     for (uint32_t i = 0; i < session_variants(worker->run.session); i++) {
         uint64_t now_ns = session_variant(worker->run.session, i)->world->now_ns;
         if (seeks_moment(worker)) {
-            if (trial_worker_is_at_worst(&worker->run, i, table->fault_ns + 1))
+            if (trial_worker_is_at_peak_fault_impact(&worker->run, i, table->fault_ns + 1))
                 trial_worker_take_snapshot(&worker->run, i);
         } else if (table->moment_ns == TIME_NEVER && now_ns >= moment_of(table, i)) {
             freeze(worker, i);
@@ -359,7 +359,7 @@ bool table_work(struct fix_table *table)
                                           .release = release};
     if (!can_advance(table))
         return false;
-    trials_run_slice(&table->runner, &ops, table, WORKERS, TRIALS_TAKE_TURNS);
+    trials_run_for_time_slice(&table->runner, &ops, table, WORKERS, TRIALS_TAKE_TURNS);
     if (!table_is_busy(table))
         trials_cancel_runs(&table->runner);
     return true;

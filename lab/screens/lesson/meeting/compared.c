@@ -15,9 +15,10 @@ static int count_complete_rows(const struct explore *explore)
     if (explore_is_computing(explore) || (explore->stepper && !stepper_shows_table(explore)))
         return 0;
     for (int i = 0; i < value_count; i++) {
-        if (explore_is_value_withheld(explore, values[i]))
+        if (explore_is_result_hidden_by_tour(explore, values[i]))
             return 0;
-        count += explore->stepper || explore_row_has_figures(explore_get_row(explore, values[i]));
+        count += explore->stepper ||
+                 explore_row_has_figures(explore_find_table_row_for_value(explore, values[i]));
     }
     return count;
 }

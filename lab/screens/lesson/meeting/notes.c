@@ -19,7 +19,7 @@ static void add_status(struct text *to, const struct model *model)
     struct canvas canvas;
     char value[4 * VALUE_COLUMNS];
     if (explore_is_shown(model))
-        explore_fill_picture_stage(&stage, model);
+        explore_prepare_stage_from_snapshot(&stage, model);
     else if (flow_active(model))
         flow_stage(&stage, model);
     else

@@ -22,7 +22,7 @@ static int count_cells(int row, enum style fill)
 }
 
 /* The client sends each request when the previous response arrives, so their latencies add up. */
-static void expect_total_of_run(void)
+static void expect_total_latency_on_screen(void)
 {
     assert_int_equal(read_metric("visitor.acked"), 5);
     int64_t total_ms = 5 * read_metric("visitor.latency_mean") / (int64_t)MS_NS;
@@ -38,7 +38,7 @@ static void each_connection_has_a_handshake(void **unused)
         open_run("waterfall", keep_alive, changes);
         run_until(4000);
         draw_picture_at_all_sizes();
-        expect_total_of_run();
+        expect_total_latency_on_screen();
         assert_text_count(5, "GET");
         int connects = (int)read_metric("visitor.connects");
         assert_int_equal(connects, i % 2 ? 1 : 5);
@@ -108,7 +108,7 @@ static void a_dropped_packet_is_a_wait_or_is_named_as_harmless(void **unused)
             run_until(5000);
             draw_picture(38, 5);
             draw_picture(114, 9);
-            expect_total_of_run();
+            expect_total_latency_on_screen();
             assert_text_count(1, "lost");
             shown.view = "ladder";
             draw_picture(78, 5);
@@ -139,7 +139,7 @@ static void the_headers_come_from_the_response_and_the_server(void **unused)
     }
 }
 
-static void the_ladder_keeps_the_whole_first_exchange(void **unused)
+static void the_sequence_diagram_keeps_the_whole_first_exchange(void **unused)
 {
     static const int sizes[][2] = {{114, 9}, {78, 5}, {38, 7}};
     (void)unused;
@@ -200,7 +200,7 @@ int main(void)
         cmocka_unit_test(a_selected_handshake_shows_its_packets),
         cmocka_unit_test(a_dropped_packet_is_a_wait_or_is_named_as_harmless),
         cmocka_unit_test(the_headers_come_from_the_response_and_the_server),
-        cmocka_unit_test(the_ladder_keeps_the_whole_first_exchange),
+        cmocka_unit_test(the_sequence_diagram_keeps_the_whole_first_exchange),
         cmocka_unit_test(a_pause_says_what_became_of_the_connection),
     };
     return cmocka_run_group_tests(tests, NULL, close_run);

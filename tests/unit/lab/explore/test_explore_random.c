@@ -91,7 +91,7 @@ static uint32_t append_faults(struct text *script, const struct explore_row *row
 }
 
 /* Most steps leave most rows as they were, so each distinct script is run only once. */
-static bool is_new_script(const char *script)
+static bool record_script_if_unseen(const char *script)
 {
     static uint64_t hashes[SCRIPTS_KEPT];
     uint64_t hash = 1;
@@ -111,7 +111,7 @@ static void assert_row_equals_plain_run(const struct explore_row *row)
     assert_int_equal(row->result.skipped, append_faults(&text, row));
     append_expect(&text, row, LOST);
     append_expect(&text, row, ACKED);
-    if (!is_new_script(script))
+    if (!record_script_if_unseen(script))
         return;
     write_temporary_file(path, script);
     snprintf(line, sizeof line, "\"$OUTAGE_PROGRAM\" run %s --quiet 2>&1", path);
@@ -158,7 +158,7 @@ static void assert_screen_matches_plain_runs(struct lab *lab)
     int values[EXPERIMENT_VALUES], count = explore_list_values(explore, values);
     page_assert_nothing_cut(lab);
     for (int i = 0; i < count; i++) {
-        const struct explore_row *row = explore_get_row(explore, values[i]);
+        const struct explore_row *row = explore_find_table_row_for_value(explore, values[i]);
         if (!row || row->state != EXPLORE_ROW_DONE)
             continue;
         /* The expected run comes from the position, and not from what the row says about itself. */
@@ -192,7 +192,7 @@ static void perform_random_action(struct lab *lab, struct dice *dice)
     static const char *const letters[] = {"p", "p", "x", "x", " ", "R"};
     const struct explore *explore = explore_get_state(&lab->model);
     uint32_t kind = draw(dice, 10);
-    seen.interrupted_rows += explore_rows_are_busy(&explore->rows);
+    seen.interrupted_rows += explore_has_unfinished_table_rows(&explore->rows);
     if (kind < 5) {
         press(lab, codes[draw(dice, sizeof codes / sizeof *codes)]);
     } else if (kind < 8) {

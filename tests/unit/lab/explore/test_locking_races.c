@@ -32,7 +32,7 @@ static void assert_order_counts_of_rows(const char *name, const struct expected_
         choose_value(&version.plan, experiment, "code", row->code);
         choose_value(&version.plan, experiment, row->control, row->value);
         assert_true(experiment_build_race(&file->race, experiment, &version, &error));
-        const struct order_counts counts = count_all_orders(file, ORDER_SEARCH_LIMIT);
+        const struct order_counts counts = count_all_execution_orders(file, ORDER_SEARCH_LIMIT);
         assert_true(counts.is_complete);
         assert_int_equal(counts.orders, row->orders);
         assert_int_equal(counts.broken, row->broken);

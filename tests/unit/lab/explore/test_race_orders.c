@@ -12,7 +12,7 @@ static void assert_order_counts(const char *text, uint32_t orders, uint32_t brok
                                 uint32_t deadlocks)
 {
     struct race_file *file = open_race_file(text);
-    const struct order_counts counts = count_all_orders(file, ORDER_SEARCH_LIMIT);
+    const struct order_counts counts = count_all_execution_orders(file, ORDER_SEARCH_LIMIT);
     assert_true(counts.is_complete);
     assert_int_equal(counts.orders, orders);
     assert_int_equal(counts.broken, broken);
@@ -38,15 +38,16 @@ static void a_line_that_waits_ends_when_the_lock_is_released(void **state)
     (void)state;
     struct race_file *file = open_race_file(RACE_WORLD(
         "mysql") "route a " READ_THEN_WRITE "route b " READ_THEN_WRITE TWO_REQUESTS NO_LOST_UPDATE);
-    const struct race_run *run = play_whole_order(file, "aaabbb");
+    const struct race_run *run = play_whole_execution_order(file, "aaabbb");
     assert_int_equal(run->sides[1].state, SIDE_BLOCKED);
     assert_false(race_allows_move(run, 'b'));
-    run = play_whole_order(file, "aaabbbab");
+    run = play_whole_execution_order(file, "aaabbbab");
     assert_true(run->steps[5].has_waited);
     assert_int_equal(run->steps[5].ended_at, 6);
     assert_int_equal(run->steps[4].result, 100);
     assert_int_equal(run->outcome, ORDER_BROKEN);
-    assert_string_equal(count_all_orders(file, ORDER_SEARCH_LIMIT).shortest_broken, "aabbbbaa");
+    assert_string_equal(count_all_execution_orders(file, ORDER_SEARCH_LIMIT).shortest_broken,
+                        "aabbbbaa");
     close_race_file(file);
 }
 
@@ -58,9 +59,10 @@ static void a_wait_that_changes_a_result_is_another_order(void **state)
         "postgres") "set db transaction_isolation=repeatable-read\n"
                     "route a \"begin; update t 1 = value - 1; commit\"\nroute b \"begin; update t "
                     "1 = value - 1; commit\"\n" TWO_REQUESTS "invariant t.sum == 198\n");
-    uint64_t without_wait = race_hash_order(play_whole_order(file, "aababb"));
+    uint64_t without_wait = race_hash_execution_order(play_whole_execution_order(file, "aababb"));
     assert_int_equal(file->run.outcome, ORDER_SAFE);
-    assert_int_not_equal(race_hash_order(play_whole_order(file, "aabbab")), without_wait);
+    assert_int_not_equal(race_hash_execution_order(play_whole_execution_order(file, "aabbab")),
+                         without_wait);
     assert_string_equal(file->run.steps[3].error, "conflict");
     assert_true(file->run.steps[5].is_rollback);
     assert_int_equal(file->run.outcome, ORDER_BROKEN);
@@ -77,10 +79,11 @@ static void a_deadlock_is_an_outcome_of_its_own(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
         struct race_file *file = open_race_file(files[i]);
-        const struct order_counts counts = count_all_orders(file, ORDER_SEARCH_LIMIT);
+        const struct order_counts counts = count_all_execution_orders(file, ORDER_SEARCH_LIMIT);
         assert_in_range(counts.deadlocks, 1, counts.orders - 1);
         assert_int_equal(counts.broken, 0);
-        assert_int_equal(play_whole_order(file, counts.shortest_deadlock)->outcome, ORDER_DEADLOCK);
+        assert_int_equal(play_whole_execution_order(file, counts.shortest_deadlock)->outcome,
+                         ORDER_DEADLOCK);
         assert_int_equal(file->run.met_deadlock, i < 2);
         close_race_file(file);
     }
@@ -105,8 +108,8 @@ static void a_retry_follows_its_first_attempt_and_has_its_id(void **state)
     struct race_file *file = open_race_file(
         RACE_WORLD("mysql") "route a \"insert log id catch duplicate-key return\"\n"
                             "request A shop a\nrequest B other a retry\ninvariant log.rows == 1\n");
-    assert_false(race_allows_move(play_whole_order(file, ""), 'b'));
-    assert_int_equal(play_whole_order(file, "ab")->outcome, ORDER_SAFE);
+    assert_false(race_allows_move(play_whole_execution_order(file, ""), 'b'));
+    assert_int_equal(play_whole_execution_order(file, "ab")->outcome, ORDER_SAFE);
     assert_string_equal(file->run.steps[1].error, "duplicate-key");
     close_race_file(file);
 }
@@ -120,11 +123,11 @@ static void a_lease_ends_only_when_time_passes(void **state)
                                            "request A shop a\nrequest B other a\n" NO_LOST_UPDATE
                                            "action x \"Crash A\" during=A kill shop\naction w "
                                            "\"Wait\" if=\"redis.keys > 0\" wait=3s\n");
-    assert_false(race_allows_move(play_whole_order(file, ""), 'w'));
+    assert_false(race_allows_move(play_whole_execution_order(file, ""), 'w'));
     assert_false(race_allows_move(&file->run, 'x'));
-    assert_int_equal(play_whole_order(file, "abx")->sides[1].state, SIDE_BLOCKED);
-    assert_int_equal(play_whole_order(file, "abxwbbb")->outcome, ORDER_SAFE);
-    assert_int_equal(play_whole_order(file, "aawbbbbaa")->outcome, ORDER_BROKEN);
+    assert_int_equal(play_whole_execution_order(file, "abx")->sides[1].state, SIDE_BLOCKED);
+    assert_int_equal(play_whole_execution_order(file, "abxwbbb")->outcome, ORDER_SAFE);
+    assert_int_equal(play_whole_execution_order(file, "aawbbbbaa")->outcome, ORDER_BROKEN);
     close_race_file(file);
 }
 
@@ -137,9 +140,9 @@ static void a_consumer_starts_when_its_message_arrives(void **state)
                  "route b \"found = select log key; if found == nil return missing\"\n"
                  "add worker mailer on app-2 from=mq route=b\nrequest A shop a\nrequest B mailer "
                  "b\ninvariant b.missing == 0\n");
-    assert_false(race_allows_move(play_whole_order(file, "aa"), 'b'));
-    assert_int_equal(play_whole_order(file, "aaabba")->outcome, ORDER_BROKEN);
-    assert_int_equal(play_whole_order(file, "aaaabb")->outcome, ORDER_SAFE);
+    assert_false(race_allows_move(play_whole_execution_order(file, "aa"), 'b'));
+    assert_int_equal(play_whole_execution_order(file, "aaabba")->outcome, ORDER_BROKEN);
+    assert_int_equal(play_whole_execution_order(file, "aaaabb")->outcome, ORDER_SAFE);
     close_race_file(file);
 }
 
@@ -170,9 +173,9 @@ static void a_search_that_stops_at_its_limit_is_never_complete(void **state)
                                            : "");
     text_add(&source, TWO_REQUESTS "invariant redis.keys == 1\n");
     struct race_file *file = open_race_file(text);
-    const struct order_row row = {.counts = count_all_orders(file, 70)};
+    const struct order_row row = {.counts = count_all_execution_orders(file, 70)};
     assert_int_equal(row.counts.orders, 70);
-    assert_false(order_row_is_safe(&row));
+    assert_false(are_all_execution_orders_safe(&row));
     close_race_file(file);
 
     file =
@@ -180,7 +183,7 @@ static void a_search_that_stops_at_its_limit_is_never_complete(void **state)
                                            "route a \"keys = select big limit 200; for k in keys "
                                            "incr redis n\"\nroute b \"incr redis n\"\n" TWO_REQUESTS
                                            "invariant redis.keys == 1\n");
-    assert_false(count_all_orders(file, 3).is_complete);
+    assert_false(count_all_execution_orders(file, 3).is_complete);
     close_race_file(file);
 }
 

@@ -62,13 +62,14 @@ static void make_random_file(struct text *to, struct dice *dice)
                 moves[draw(dice, 4)]);
 }
 
-static unsigned find_all_orders(const struct race_file *file, struct found_order *found)
+static unsigned find_all_execution_orders(const struct race_file *file, struct found_order *found)
 {
     struct order_search *search = order_search_open(&file->race, MAX_FOUND);
     unsigned count = 0;
-    for (const struct race_run *run; (run = order_search_play_next(search)); count++) {
-        found[count] =
-            (struct found_order){.outcome = run->outcome, .signature = race_hash_order(run)};
+    for (const struct race_run *run; (run = order_search_play_next_execution_order(search));
+         count++) {
+        found[count] = (struct found_order){.outcome = run->outcome,
+                                            .signature = race_hash_execution_order(run)};
         memcpy(found[count].order, run->order, ORDER_BYTES);
         outcomes_seen[run->outcome]++;
     }
@@ -90,7 +91,7 @@ static void assert_same_result(struct lab *lab, const struct found_order *found)
     const struct race_run *run = &explore_get_state(&lab->model)->stepper->run;
     assert_string_equal(run->order, found->order);
     assert_int_equal(run->outcome, found->outcome);
-    assert_int_equal(race_hash_order(run), found->signature);
+    assert_int_equal(race_hash_execution_order(run), found->signature);
 }
 
 /* The keys include impossible moves and undo, which must leave no trace. */
@@ -138,7 +139,7 @@ static void the_search_and_the_keys_agree(void **state)
         make_random_file(&TEXT(text), &dice);
         struct race_file *file = open_race_file(text);
         struct lab *lab = open_experiment_text(text, 80, 24);
-        unsigned count = find_all_orders(file, found);
+        unsigned count = find_all_execution_orders(file, found);
         print_message("seed %u: %u orders\n", seed, count);
         /* Each key draws a screen, so a short run replays only a sample of a large search. */
         unsigned stride = world_count > USUAL_WORLDS ? 1 : 1 + count / MAX_REPLAYED;

@@ -17,7 +17,7 @@ static void a_refused_set_and_a_taken_return_show_their_result(void **state)
         RACE_WORLD("mysql") "route a \"set redis x = 1\"\n"
                             "route b \"set redis x = 2 nx; if 1 == 1 return done\"\n" TWO_REQUESTS
                             "invariant redis.keys == 1\n");
-    const struct race_run *run = play_whole_order(file, "abb");
+    const struct race_run *run = play_whole_execution_order(file, "abb");
     const char *const expected[] = {"1", "null", "true"};
     for (int i = 0; i < 3; i++) {
         char result[LISTING_RESULT_BYTES] = "";

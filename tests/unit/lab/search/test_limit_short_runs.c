@@ -25,14 +25,14 @@ static const struct limit_result *find_limit(const char *script, struct limit_op
 }
 
 /* Searches a system that passes up to `capacity`, and returns the number of runs. */
-static unsigned narrow_gap(struct gap *gap, uint64_t capacity, uint64_t estimate)
+static unsigned count_runs_to_find_capacity(struct gap *gap, uint64_t capacity, uint64_t estimate)
 {
     static struct limit_verdict passed = {.held = true}, failed;
     unsigned runs = 0;
     failed.estimate = estimate;
     *gap = (struct gap){0};
-    for (uint64_t load; (load = gap_choose_load(gap, 8000, 64511)); runs++)
-        gap_record_verdict(gap, load, load <= capacity ? &passed : &failed);
+    for (uint64_t load; (load = bisection_choose_next_load(gap, 8000, 64511)); runs++)
+        bisection_record_load_verdict(gap, load, load <= capacity ? &passed : &failed);
     return runs;
 }
 
@@ -41,15 +41,16 @@ static void an_estimate_changes_only_the_number_of_runs(void **state)
     struct gap plain, aimed;
     (void)state;
     for (uint64_t capacity = 3000; capacity < 66000; capacity += 97) {
-        unsigned runs = narrow_gap(&plain, capacity, 0);
+        unsigned runs = count_runs_to_find_capacity(&plain, capacity, 0);
         for (uint64_t percent = 50; percent <= 150; percent += 2) {
-            unsigned aimed_runs = narrow_gap(&aimed, capacity, capacity * percent / 100);
+            unsigned aimed_runs =
+                count_runs_to_find_capacity(&aimed, capacity, capacity * percent / 100);
             assert_int_equal(aimed.low, plain.low);
             assert_int_equal(aimed.high, plain.high);
             assert_in_range(aimed_runs, 1, percent == 100 ? runs : runs + 3);
         }
     }
-    assert_int_equal(narrow_gap(&aimed, 11100, 11100), 4);
+    assert_int_equal(count_runs_to_find_capacity(&aimed, 11100, 11100), 4);
 }
 
 static void a_connection_limit_is_found_in_four_runs_on_any_number_of_cores(void **state)

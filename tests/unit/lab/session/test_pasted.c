@@ -49,7 +49,7 @@ static void a_harmless_character_does_not_hide_the_real_error(void **state)
     assert_world_error("\u2764\uFE0F\n", "w:1:1:", "unknown command");
 }
 
-static void a_typed_line_and_an_argument_name_it_too(void **state)
+static void errors_in_commands_and_arguments_name_the_pasted_character(void **state)
 {
     (void)state;
     struct error error;
@@ -92,7 +92,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_world_names_the_pasted_character),
         cmocka_unit_test(a_harmless_character_does_not_hide_the_real_error),
-        cmocka_unit_test(a_typed_line_and_an_argument_name_it_too),
+        cmocka_unit_test(errors_in_commands_and_arguments_name_the_pasted_character),
         cmocka_unit_test(a_markdown_file_reports_one_error_with_its_cause)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -435,9 +435,9 @@ static void the_write_counter_takes_each_write_in_one_pass(void **state)
     unsigned unique = 0;
     write_counter_init(&counter);
     do {
-        unique += write_counter_add_occurrence(&counter, 9, true);
+        unique += write_counter_count_copy_of_write(&counter, 9, true);
         for (size_t i = 0; i < sizeof writes / sizeof *writes; i++)
-            counts[i] += write_counter_add_occurrence(&counter, writes[i], false);
+            counts[i] += write_counter_count_copy_of_write(&counter, writes[i], false);
     } while (write_counter_start_next_pass(&counter));
     assert_memory_equal(counts, ((unsigned[]){1, 1, 1, 2, 2, 3}), sizeof counts);
     assert_int_equal(unique, 1);

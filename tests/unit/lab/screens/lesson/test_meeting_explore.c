@@ -31,7 +31,7 @@ static void finish_tour(struct lab *lab)
     assert_ptr_equal(lab->model.screen, &group_guess_screen);
 }
 
-static const struct lesson_record *get_record(struct lab *lab)
+static const struct lesson_record *get_first_lesson_record(struct lab *lab)
 {
     return &meeting_of(&lab->model)->records[0];
 }
@@ -101,8 +101,8 @@ static void the_notes_have_each_comparison_once_with_a_link_that_opens_it(void *
     struct where place = place_make();
     struct lab *lab = start_meeting(&place, "01-plug");
     finish_tour(lab);
-    assert_int_equal(get_record(lab)->comparison_count, 1);
-    assert_int_equal(get_record(lab)->comparisons[0].row_count, 4);
+    assert_int_equal(get_first_lesson_record(lab)->comparison_count, 1);
+    assert_int_equal(get_first_lesson_record(lab)->comparisons[0].row_count, 4);
     go_on_to(lab, &explain_screen);
     type(lab, "w");
     wait_for_table(lab);
@@ -113,7 +113,7 @@ static void the_notes_have_each_comparison_once_with_a_link_that_opens_it(void *
     kill_lab(lab);
 
     lab = resume_meeting(&place);
-    assert_int_equal(get_record(lab)->comparison_count, 2);
+    assert_int_equal(get_first_lesson_record(lab)->comparison_count, 2);
     meeting_finish(&lab->model);
     type(lab, "y");
     assert_int_equal(place_outage(&place, "retro --lang en", page, sizeof page), 0);
