@@ -58,7 +58,7 @@ struct ledger_fate {
     uint8_t cause; /* enum ledger_cause, when it is gone */
 };
 
-struct ledger_survey; /* sim/ledger/survey.h */
+struct loss_scan; /* sim/ledger/loss_scan.h */
 
 /* What a kind gives that keeps data (struct kind, keeps).  Members are given by their numbers: they
  * stay when the component is removed. */
@@ -79,11 +79,10 @@ struct ledger_keeper {
     bool (*check)(const struct world *world, uint32_t member, struct text *why);
     /* Reports the writes whose fate is still good although no memory or disk holds them any more.
      * This is NULL if the kind updates every fate at the fault itself. */
-    void (*find_missing)(const struct world *world, uint32_t member, struct ledger_survey *survey);
-    /* Returns how many of the survey's writes a crash took from the member although one backup
+    void (*find_missing)(const struct world *world, uint32_t member, struct loss_scan *scan);
+    /* Returns how many of the scan's writes a crash took from the member although one backup
      * holds them.  This is NULL if the kind has no backups. */
-    uint64_t (*count_backed_up)(const struct world *world, uint32_t member,
-                                struct ledger_survey *survey);
+    uint64_t (*count_backed_up)(const struct world *world, uint32_t member, struct loss_scan *scan);
     /* It says at a crash what is gone, not at the next start. */
     bool loses_at_crash;
     /* Other components hold its writes, so these can be missing while the member answers. */

@@ -168,8 +168,8 @@ static bool block_check(const struct world *world, uint32_t first, struct text *
     return true;
 }
 
-/* A survey moves writes between lost and unavailable, so none may vanish or be counted twice. */
-static bool check_survey(const struct world *world, struct text *why)
+/* A scan moves writes between lost and unavailable, so none may vanish or be counted twice. */
+static bool check_loss_scan(const struct world *world, struct text *why)
 {
     const struct ledger_losses totals = ledger_of_all(world);
     const struct ledger_loss loss = ledger_compute_total_loss(world);
@@ -194,5 +194,5 @@ bool ledger_check(const struct world *world, struct text *why)
     for (uint32_t member = 1; member <= ledger_members(world); member++)
         if (!member_keeper(world, member)->check(world, member, why))
             return false;
-    return check_survey(world, why);
+    return check_loss_scan(world, why);
 }

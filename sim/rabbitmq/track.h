@@ -63,7 +63,7 @@ struct vector *track_commands_need(struct world *world); /* NULL: the region is 
 void count_destroyed_message_copy(struct destroyed_copies *copies, uint64_t write);
 /* Reports the messages whose copies are all on destroyed disks. */
 void find_messages_with_all_copies_destroyed(const struct world *world, uint32_t member,
-                                             struct ledger_survey *survey);
+                                             struct loss_scan *scan);
 
 extern const struct ledger_keeper track_keeper;
 

@@ -4,12 +4,12 @@
  * Brokers drop what a crash takes at once, but notice a new disk only later.  A message is missing
  * if it has no other copy, for example in a replica, a socket or a worker.
  */
-#include "sim/ledger/survey.h"
+#include "sim/ledger/loss_scan.h"
 #include "sim/rabbitmq/track.h"
 
 struct destroyed_copies {
     const struct world *world;
-    struct ledger_survey *survey;
+    struct loss_scan *scan;
     uint32_t member;
     struct write_counter counter;
 };
@@ -22,16 +22,16 @@ void count_destroyed_message_copy(struct destroyed_copies *copies, uint64_t writ
     uint32_t away;
     uint32_t all = track_copies(copies->world, write, &away);
     if (write_counter_count_copy_of_write(&copies->counter, write, all == 1) == all)
-        loss_scan_record_missing_write(copies->survey, write, LOST_DISK);
+        loss_scan_record_missing_write(copies->scan, write, LOST_DISK);
 }
 
 void find_messages_with_all_copies_destroyed(const struct world *world, uint32_t member,
-                                             struct ledger_survey *survey)
+                                             struct loss_scan *scan)
 {
     /* An initializer would clear the counters on every read, although they are rarely used. */
     struct destroyed_copies copies;
     copies.world = world;
-    copies.survey = survey;
+    copies.scan = scan;
     copies.member = member;
     write_counter_init(&copies.counter);
     do {

@@ -44,9 +44,9 @@ bool backup_restores(const struct world *world, uint32_t id);
 /* A standby takes a new copy of its primary, and drops what it has when the copy is whole. */
 void backup_copy_anew(struct world *world, uint32_t id);
 
-/* The `count_backed_up` of a database's struct ledger_keeper (backup_survey.c). */
+/* The `count_backed_up` of a database's struct ledger_keeper (backup_scan.c). */
 uint64_t backup_count_restorable_writes(const struct world *world, uint32_t member,
-                                        struct ledger_survey *survey);
+                                        struct loss_scan *scan);
 
 /* pg_stat_archiver */
 struct archiver_row {

@@ -22,7 +22,6 @@ uint64_t store_find_restorable_position(const struct world *world, uint32_t id, 
 enum ledger_cause store_get_file_loss_cause(const struct world *world, uint32_t id);
 
 /* The `find_missing` of a store's struct ledger_keeper. */
-void store_find_missing_writes(const struct world *world, uint32_t member,
-                               struct ledger_survey *survey);
+void store_find_missing_writes(const struct world *world, uint32_t member, struct loss_scan *scan);
 
 #endif

@@ -7,7 +7,7 @@
 #include <assert.h>
 
 #include "sim/engine/minmax.h"
-#include "sim/ledger/survey.h"
+#include "sim/ledger/loss_scan.h"
 #include "sim/net/tcp/tcp.h"
 #include "sim/redis/persistence/at_risk.h"
 #include "sim/redis/store_state.h"
@@ -17,7 +17,7 @@
 
 struct missing_search {
     const struct world *world;
-    struct ledger_survey *survey;
+    struct loss_scan *scan;
     uint32_t member;
     uint32_t id; /* This is 0 if the store was removed. */
     enum ledger_cause file_cause;
@@ -153,7 +153,7 @@ static const struct store_loss *get_recorded_fault(const struct missing_search *
 static void count_write_if_missing(void *user, uint32_t write, uint32_t position)
 {
     const struct missing_search *search = user;
-    if (!loss_scan_includes_write(search->survey, write) ||
+    if (!loss_scan_includes_write(search->scan, write) ||
         (search->others_hold_more && other_node_holds_write(search, write, position)))
         return;
     const struct store_loss *fault;
@@ -161,7 +161,7 @@ static void count_write_if_missing(void *user, uint32_t write, uint32_t position
     while ((fault = get_recorded_fault(search, index)) != NULL && fault->from >= position)
         index++;
     loss_scan_add_missing_write_count(
-        search->survey, 1, fault != NULL ? (enum ledger_cause)fault->cause : search->file_cause);
+        search->scan, 1, fault != NULL ? (enum ledger_cause)fault->cause : search->file_cause);
 }
 
 /* The files hold another history than the process did, so each key decides about its writes. */
@@ -177,12 +177,11 @@ static void find_missing_writes_by_key(struct missing_search *search, const stru
                                   key_tip(world, search->id, key), row->counted, &visitor);
 }
 
-void store_find_missing_writes(const struct world *world, uint32_t member,
-                               struct ledger_survey *survey)
+void store_find_missing_writes(const struct world *world, uint32_t member, struct loss_scan *scan)
 {
     const uint32_t id = journal_store(world, member);
     struct missing_search search = {
-        .world = world, .survey = survey, .member = member, .id = id, .file_cause = LOST_DISK};
+        .world = world, .scan = scan, .member = member, .id = id, .file_cause = LOST_DISK};
     struct pieces files = {.count = 0};
     const uint64_t own = id == 0 ? 0 : find_restorable_intervals(world, id, &files);
     const uint64_t prefix = find_surviving_history_prefix(&search, own);
@@ -195,11 +194,11 @@ void store_find_missing_writes(const struct world *world, uint32_t member,
         return;
     }
     /* Screens ask several times a second, so the common cases need no pass over the writes. */
-    const uint64_t asked = loss_scan_get_stored_write_count(survey);
-    if (!search.others_hold_more && !loss_scan_needs_loss_causes(survey)) {
+    const uint64_t asked = loss_scan_get_stored_write_count(scan);
+    if (!search.others_hold_more && !loss_scan_needs_loss_causes(scan)) {
         if (prefix == 0 || asked == journal_above(world, id, 0)) {
             loss_scan_add_missing_write_count(
-                survey, prefix == 0 ? asked : journal_above(world, id, prefix), search.file_cause);
+                scan, prefix == 0 ? asked : journal_above(world, id, prefix), search.file_cause);
             return;
         }
     }

@@ -1,7 +1,7 @@
 /* The metric `lost` counts a loss at the fault, for each kind of store and each fault. */
 #include "tests/unit/fixtures/loss_fixture.h"
 
-#include "sim/ledger/survey.h"
+#include "sim/ledger/loss_scan.h"
 
 #define ORDERS(options) "add client orders on app rate=0/s arrival=constant " options
 #define POWER_CAUSE     "power failed before the write reached disk"

@@ -5,7 +5,7 @@
  * writes are missing.  A database reports it at the crash, also for writes that a stopped replica
  * or a backup still holds, so those are taken off again while the database is down.
  */
-#include "sim/ledger/survey.h"
+#include "sim/ledger/loss_scan.h"
 
 #include <string.h>
 
@@ -26,7 +26,7 @@ struct selection {
 };
 
 /* One member's share of a selection. */
-struct ledger_survey {
+struct loss_scan {
     const struct world *world;
     const struct selection *selection;
     uint32_t member;
@@ -86,58 +86,56 @@ static uint32_t find_node_to_scan_for_lost_writes(const struct world *world,
 
 /* --- what keepers call ------------------------------------------------------------------------ */
 
-static bool loss_scan_includes_ledger_account(struct ledger_survey *survey, uint32_t number)
+static bool loss_scan_includes_ledger_account(struct loss_scan *scan, uint32_t number)
 {
-    struct memo *memo = &survey->memos[number % MEMO_SLOTS];
+    struct memo *memo = &scan->memos[number % MEMO_SLOTS];
     if (memo->account != number) {
-        const struct ledger_account *account = account_at(survey->world, number);
+        const struct ledger_account *account = account_at(scan->world, number);
         memo->account = number;
-        memo->covered = is_ledger_account_selected(survey->world, survey->selection, account) &&
-                        find_node_to_scan_for_lost_writes(survey->world, account) == survey->member;
+        memo->covered = is_ledger_account_selected(scan->world, scan->selection, account) &&
+                        find_node_to_scan_for_lost_writes(scan->world, account) == scan->member;
     }
     return memo->covered;
 }
 
-bool loss_scan_includes_write(struct ledger_survey *survey, uint64_t write)
+bool loss_scan_includes_write(struct loss_scan *scan, uint64_t write)
 {
-    const struct ledger_record *record = ledger_record(survey->world, write);
-    return record != NULL && (survey->selection->write == 0 || survey->selection->write == write) &&
+    const struct ledger_record *record = ledger_record(scan->world, write);
+    return record != NULL && (scan->selection->write == 0 || scan->selection->write == write) &&
            RECORD_OUTCOME(record->bits) == LEDGER_ACKED &&
-           (loss_scan_includes_ledger_account(survey, RECORD_ACCOUNT(record->bits)) ||
-            (record->user != 0 && loss_scan_includes_ledger_account(survey, record->user)));
+           (loss_scan_includes_ledger_account(scan, RECORD_ACCOUNT(record->bits)) ||
+            (record->user != 0 && loss_scan_includes_ledger_account(scan, record->user)));
 }
 
-uint64_t loss_scan_get_stored_write_count(const struct ledger_survey *survey)
+uint64_t loss_scan_get_stored_write_count(const struct loss_scan *scan)
 {
-    return survey->there;
+    return scan->there;
 }
 
-bool loss_scan_needs_loss_causes(const struct ledger_survey *survey)
+bool loss_scan_needs_loss_causes(const struct loss_scan *scan)
 {
-    return survey->causes != NULL;
+    return scan->causes != NULL;
 }
 
-void loss_scan_add_missing_write_count(struct ledger_survey *survey, uint64_t count,
+void loss_scan_add_missing_write_count(struct loss_scan *scan, uint64_t count,
                                        enum ledger_cause cause)
 {
     assert(cause < LOST_CAUSES);
-    survey->missing += count;
-    survey->missing_unreachable += count;
-    if (survey->causes != NULL)
-        survey->causes[cause] += count;
+    scan->missing += count;
+    scan->missing_unreachable += count;
+    if (scan->causes != NULL)
+        scan->causes[cause] += count;
 }
 
-void loss_scan_record_missing_write(struct ledger_survey *survey, uint64_t write,
-                                    enum ledger_cause cause)
+void loss_scan_record_missing_write(struct loss_scan *scan, uint64_t write, enum ledger_cause cause)
 {
-    const struct world *world = survey->world;
-    if (!loss_scan_includes_write(survey, write))
+    const struct world *world = scan->world;
+    if (!loss_scan_includes_write(scan, write))
         return;
-    loss_scan_add_missing_write_count(survey, 1, cause);
-    if (member_at(world, survey->member)->answers != 0 &&
-        member_keeper(world, survey->member)->fate(world, survey->member, write).state !=
-            WRITE_AWAY)
-        survey->missing_unreachable--;
+    loss_scan_add_missing_write_count(scan, 1, cause);
+    if (member_at(world, scan->member)->answers != 0 &&
+        member_keeper(world, scan->member)->fate(world, scan->member, write).state != WRITE_AWAY)
+        scan->missing_unreachable--;
 }
 
 void write_counter_init(struct write_counter *counter)
@@ -175,21 +173,20 @@ bool write_counter_start_next_pass(struct write_counter *counter)
 
 /* Returns how many writes of `acked_lost` the best replica or backup of a crashed database holds.
  * A recovery starts from one of them, so they are not added up. */
-static uint64_t count_recoverable_writes(struct ledger_survey *survey)
+static uint64_t count_recoverable_writes(struct loss_scan *scan)
 {
-    const struct world *world = survey->world;
-    const struct ledger_keeper *keeper = member_keeper(world, survey->member);
+    const struct world *world = scan->world;
+    const struct ledger_keeper *keeper = member_keeper(world, scan->member);
     uint64_t counted = 0, replicated = 0, before_crash = 0;
-    for (uint32_t i = 0;
-         (i = find_next_selected_ledger_account(world, survey->selection, i)) != 0;) {
-        if (!loss_scan_includes_ledger_account(survey, i))
+    for (uint32_t i = 0; (i = find_next_selected_ledger_account(world, scan->selection, i)) != 0;) {
+        if (!loss_scan_includes_ledger_account(scan, i))
             continue;
         const struct ledger_account *account = account_at(world, i);
-        const struct ledger_sums own = account_sums(world, account, survey->member);
+        const struct ledger_sums own = account_sums(world, account, scan->member);
         uint64_t had = own.there, best = 0;
         for (size_t k = 0; k < CRASH_CAUSES; k++)
             had += own.lost[crash_causes[k]];
-        for (uint32_t kin = ledger_next_kin(world, survey->member); kin != survey->member;
+        for (uint32_t kin = ledger_next_kin(world, scan->member); kin != scan->member;
              kin = ledger_next_kin(world, kin))
             best = max_u64(best, account_sums(world, account, kin).there);
         counted += account_sums(world, account, ledger_authority(world, account)).there;
@@ -197,30 +194,29 @@ static uint64_t count_recoverable_writes(struct ledger_survey *survey)
         before_crash += had;
     }
     uint64_t held = replicated;
-    if (held < before_crash && survey->there < before_crash && keeper->count_backed_up != NULL)
-        held =
-            max_u64(held, survey->there + keeper->count_backed_up(world, survey->member, survey));
+    if (held < before_crash && scan->there < before_crash && keeper->count_backed_up != NULL)
+        held = max_u64(held, scan->there + keeper->count_backed_up(world, scan->member, scan));
     return held > counted ? held - counted : 0;
 }
 
-static void add_lost_writes_of_node(struct ledger_survey *survey, struct ledger_loss *loss)
+static void add_lost_writes_of_node(struct loss_scan *scan, struct ledger_loss *loss)
 {
-    const struct world *world = survey->world;
-    const struct ledger_keeper *keeper = member_keeper(world, survey->member);
-    for (uint32_t i = 0; (i = find_next_selected_ledger_account(world, survey->selection, i)) != 0;)
-        if (loss_scan_includes_ledger_account(survey, i))
-            survey->there += account_sums(world, account_at(world, i), survey->member).there;
-    if (keeper->find_missing != NULL && survey->there != 0)
-        keeper->find_missing(world, survey->member, survey);
-    uint64_t recoverable = keeper->loses_at_crash ? count_recoverable_writes(survey) : 0;
-    assert(survey->missing <= survey->there && survey->missing_unreachable <= loss->unavailable);
+    const struct world *world = scan->world;
+    const struct ledger_keeper *keeper = member_keeper(world, scan->member);
+    for (uint32_t i = 0; (i = find_next_selected_ledger_account(world, scan->selection, i)) != 0;)
+        if (loss_scan_includes_ledger_account(scan, i))
+            scan->there += account_sums(world, account_at(world, i), scan->member).there;
+    if (keeper->find_missing != NULL && scan->there != 0)
+        keeper->find_missing(world, scan->member, scan);
+    uint64_t recoverable = keeper->loses_at_crash ? count_recoverable_writes(scan) : 0;
+    assert(scan->missing <= scan->there && scan->missing_unreachable <= loss->unavailable);
     assert(recoverable <= loss->lost);
-    loss->lost += survey->missing - recoverable;
-    loss->unavailable += recoverable - survey->missing_unreachable;
+    loss->lost += scan->missing - recoverable;
+    loss->unavailable += recoverable - scan->missing_unreachable;
     /* A replica or a backup holds the oldest writes, which were on the disk if any were. */
-    for (size_t k = 0; survey->causes != NULL && k < CRASH_CAUSES; k++) {
-        uint64_t taken = min_u64(recoverable, survey->causes[crash_causes[k]]);
-        survey->causes[crash_causes[k]] -= taken;
+    for (size_t k = 0; scan->causes != NULL && k < CRASH_CAUSES; k++) {
+        uint64_t taken = min_u64(recoverable, scan->causes[crash_causes[k]]);
+        scan->causes[crash_causes[k]] -= taken;
         recoverable -= taken;
     }
 }
@@ -245,9 +241,9 @@ static struct ledger_loss compute_loss_of_selected_writes(const struct world *wo
             first = find_next_selected_ledger_account(world, selection, first);
         if (first != i)
             continue;
-        struct ledger_survey survey = {.world = world, .selection = selection, .member = member};
-        survey.causes = causes;
-        add_lost_writes_of_node(&survey, &loss);
+        struct loss_scan scan = {.world = world, .selection = selection, .member = member};
+        scan.causes = causes;
+        add_lost_writes_of_node(&scan, &loss);
     }
     return loss;
 }
@@ -309,9 +305,9 @@ bool ledger_get_current_write_state(const struct world *world, uint64_t write,
     uint64_t causes[LOST_CAUSES] = {0};
     const struct selection selection = {
         .client = client_at(world, account->client), .writes = SELECT_OWN, .write = write};
-    struct ledger_survey survey = {
+    struct loss_scan scan = {
         .world = world, .selection = &selection, .member = member, .causes = causes};
-    member_keeper(world, member)->find_missing(world, member, &survey);
+    member_keeper(world, member)->find_missing(world, member, &scan);
     for (unsigned cause = 0; cause < LOST_CAUSES; cause++) {
         if (causes[cause] == 0)
             continue;

@@ -1,10 +1,10 @@
 /*
- * A survey asks a store which acknowledged writes have survived a fault, before its restart tells.
+ * A scan asks a store which acknowledged writes have survived a fault, before its restart tells.
  *
- * Reading a metric must not change the world, so a survey allocates nothing and caches nothing.
+ * Reading a metric must not change the world, so a scan allocates nothing and caches nothing.
  */
-#ifndef SIM_LEDGER_SURVEY_H
-#define SIM_LEDGER_SURVEY_H
+#ifndef SIM_LEDGER_LOSS_SCAN_H
+#define SIM_LEDGER_LOSS_SCAN_H
 
 #include "sim/ledger/ledger.h"
 
@@ -13,19 +13,19 @@ static inline bool ledger_cause_is_crash(unsigned cause)
     return cause == LOST_DISK || cause == LOST_POWER || cause == LOST_KILL;
 }
 
-/* Returns whether the write was acknowledged and is one of those that the survey asks about. */
-bool loss_scan_includes_write(struct ledger_survey *survey, uint64_t write);
+/* Returns whether the write was acknowledged and is one of those that the scan asks about. */
+bool loss_scan_includes_write(struct loss_scan *scan, uint64_t write);
 /* Returns how many of these writes have a good fate at the member that is asked. */
-uint64_t loss_scan_get_stored_write_count(const struct ledger_survey *survey);
+uint64_t loss_scan_get_stored_write_count(const struct loss_scan *scan);
 /* If this is true, each missing write must be added with its own cause, and only if it is covered.
  * Otherwise, causes are ignored. */
-bool loss_scan_needs_loss_causes(const struct ledger_survey *survey);
+bool loss_scan_needs_loss_causes(const struct loss_scan *scan);
 
-/* Counts a write with a good fate as missing, if the survey covers it.  Call it once per write. */
-void loss_scan_record_missing_write(struct ledger_survey *survey, uint64_t write,
+/* Counts a write with a good fate as missing, if the scan covers it.  Call it once per write. */
+void loss_scan_record_missing_write(struct loss_scan *scan, uint64_t write,
                                     enum ledger_cause cause);
-/* The same for many writes that the survey is known to cover, at a member that does not answer. */
-void loss_scan_add_missing_write_count(struct ledger_survey *survey, uint64_t count,
+/* The same for many writes that the scan is known to cover, at a member that does not answer. */
+void loss_scan_add_missing_write_count(struct loss_scan *scan, uint64_t count,
                                        enum ledger_cause cause);
 
 /* Counts how often each write occurs in a sequence.  The counters cover one range of write numbers

@@ -3,7 +3,7 @@
  *
  * Unlike a restore, this also reads the disks of hosts that are switched off, since they survive.
  */
-#include "sim/ledger/survey.h"
+#include "sim/ledger/loss_scan.h"
 #include "sim/machine/machine.h"
 #include "sim/sql/replica_state.h"
 
@@ -51,7 +51,7 @@ static struct tip extend_backup_with_archived_logs(const struct world *world,
 
 /* The first `base` records are the backup's own, and the others come from the archive. */
 static uint64_t count_restored_writes(const struct world *world, uint32_t member, struct tip tip,
-                                      uint32_t base, struct ledger_survey *survey)
+                                      uint32_t base, struct loss_scan *scan)
 {
     struct write_counter counter;
     uint64_t count = 0;
@@ -63,7 +63,7 @@ static uint64_t count_restored_writes(const struct world *world, uint32_t member
                 continue;
             const struct ledger_fate fate = sql_keeper.fate(world, member, record->write);
             if (fate.state != WRITE_GONE || !ledger_cause_is_crash(fate.cause) ||
-                !loss_scan_includes_write(survey, record->write))
+                !loss_scan_includes_write(scan, record->write))
                 continue;
             /* A write that its client has retried may be in the log twice. */
             bool is_unique = ledger_times(world, record->write) <= 1;
@@ -74,7 +74,7 @@ static uint64_t count_restored_writes(const struct world *world, uint32_t member
 }
 
 uint64_t backup_count_restorable_writes(const struct world *world, uint32_t member,
-                                        struct ledger_survey *survey)
+                                        struct loss_scan *scan)
 {
     struct tip best = {0};
     uint32_t base = 0;
@@ -94,5 +94,5 @@ uint64_t backup_count_restorable_writes(const struct world *world, uint32_t memb
     const uint32_t id = books_component(world, member);
     if (id != 0 && vault_common_with_log(world, best, id) == best.count)
         return 0;
-    return count_restored_writes(world, member, best, base, survey);
+    return count_restored_writes(world, member, best, base, scan);
 }
