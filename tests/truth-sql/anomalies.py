@@ -96,13 +96,13 @@ def main(program: Path) -> int:
     status = 0
     for page, words in (("databases.md", {"occurs": "**occurs**"}), ("databases.ko.md", KOREAN)):
         rows = "".join(f"| `{name}` | {' | '.join(words.get(column[name], column[name]) for column in columns)} |\n" for name in variants)
-        path = ROOT / "docs" / page
+        path = ROOT / "docs/reference" / page
         text = path.read_text()
         new, count = re.subn(r"(?m)(^\| `(mysql|postgres)-.*\n)+", rows, text)
         if count == 1 and os.environ.get("OUTAGE_GOLDEN") == "update":
             path.write_text(new)
         elif count != 1 or new != text:
-            print(f"docs/{page} should have these rows (OUTAGE_GOLDEN=update writes them):\n{rows}")
+            print(f"docs/reference/{page} should have these rows (OUTAGE_GOLDEN=update writes them):\n{rows}")
             status = 1
     return status
 
