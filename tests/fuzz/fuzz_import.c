@@ -56,7 +56,7 @@ static unsigned long worlds[SAMPLES];
 static bool import_one(const char *file, const void *data, size_t size)
 {
     /* No path is below this root, so an input cannot make the import read a file. */
-    const struct project project = {.prefix = (char[]){""}, .root = (char[]){"/dev/null/none"}};
+    struct project project = {.prefix = (char[]){""}, .root = (char[]){"/dev/null/none"}};
     char *text = xcalloc(size + 1, 1);
     memcpy(text, data, size);
     struct import import = {
