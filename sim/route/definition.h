@@ -1,6 +1,6 @@
 /*
- * A route's definition: its lines as data, without pointers.  docs/reference/routes.md describes the
- * language.
+ * A route's definition: its lines as data, without pointers.  docs/reference/routes.md describes
+ * the language.
  *
  * The parser builds definitions for `route` components, and the shorthand builds them from released
  * parameters such as `calls=`.  Every run holds a reference, so an edit does not affect it.

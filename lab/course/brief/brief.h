@@ -1,9 +1,9 @@
 /*
  * A design brief: requirements, a budget and a small system that runs today, and fails.
  *
- * briefs/NAME/{en.md,ko.md,world.lab}; known designs lie beside them (docs/contributing/briefs.md).  A design
- * is the text of a world.  Each trial is a run of it with the trial's lines; the design passes when it
- * is within the budget and each need holds in each run.
+ * briefs/NAME/{en.md,ko.md,world.lab}; known designs lie beside them (docs/contributing/briefs.md).
+ * A design is the text of a world.  Each trial is a run of it with the trial's lines; the design
+ * passes when it is within the budget and each need holds in each run.
  */
 #ifndef LAB_COURSE_BRIEF_BRIEF_H
 #define LAB_COURSE_BRIEF_BRIEF_H
