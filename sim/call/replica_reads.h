@@ -19,9 +19,10 @@ bool replicas_are_known(struct world *world, uint32_t id, uint32_t target);
 /* Returns the replica for the next attempt of this call, or 0 if it goes to the master. */
 uint32_t replica_choose_for_read(struct world *world, uint32_t id, const struct call_target *target,
                                  const struct outgoing_call *call);
-void replica_scan_on_timer(struct world *world, uint32_t id, uint32_t target, bool stopped);
-void replica_scan_on_socket_event(struct world *world, uint32_t id, uint32_t target,
-                                  uint32_t socket, enum socket_event what);
+/* `index` is that of the target. */
+void replica_scan_on_timer(struct world *world, uint32_t id, uint32_t index, bool stopped);
+void replica_scan_on_socket_event(struct world *world, uint32_t id, uint32_t index, uint32_t socket,
+                                  enum socket_event what);
 /* Forgets the replicas.  A process that has ended has no socket left, so it does not close one. */
 void replica_scan_stop(struct world *world, uint32_t id, struct call_target *target,
                        bool closes_socket);

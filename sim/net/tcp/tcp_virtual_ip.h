@@ -9,10 +9,10 @@
 uint32_t virtual_ip_resolve(const struct world *world, uint32_t address, uint32_t machine);
 
 /* Remembers that the connection was opened to `address`, which a standby holds. */
-void virtual_ip_track_connection(struct world *world, uint32_t connection, uint32_t address);
+void virtual_ip_track_connection(struct world *world, uint32_t index, uint32_t address);
 
 /* Notes that a firewall drops the connection wherever its address moves back to. */
-void virtual_ip_mark_dropped_by_firewall(const struct world *world, uint32_t connection);
+void virtual_ip_mark_dropped_by_firewall(const struct world *world, uint32_t index);
 
 /* Points a connection in SYN-SENT at the machine that has its address now.  Returns false if no
  * local port is free for that machine. */
