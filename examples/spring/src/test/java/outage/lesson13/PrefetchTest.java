@@ -21,7 +21,8 @@ class PrefetchTest {
     void byDefaultOneWorkerTakesHalfOfTheBacklog() {
         assertReady(createWorkerApp(), "prefetch-default", BACKLOG - 250);
         // real: listener.simple.prefetch=250
-        assertReady(createWorkerApp().set("spring.rabbitmq.listener.simple.prefetch", 250), "prefetch-250", BACKLOG - 250);
+        assertReady(createWorkerApp().set("spring.rabbitmq.listener.simple.prefetch", 250),
+            "prefetch-250", BACKLOG - 250);
     }
 
     @Test
@@ -33,7 +34,8 @@ class PrefetchTest {
     @Test
     void withoutAcksNoLimitApplies() {
         // real: acknowledge-mode=none
-        assertReady(createWorkerApp().set("spring.rabbitmq.listener.simple.acknowledge-mode", "none"), "prefetch-none", 0);
+        assertReady(createWorkerApp().set("spring.rabbitmq.listener.simple.acknowledge-mode", "none"),
+            "prefetch-none", 0);
     }
 
     @Test

@@ -21,7 +21,10 @@ import outage.support.Lab;
 import outage.support.Program;
 import outage.support.Redis;
 
-/** The rows of the Spring table in docs/reference/routes.md about RLock. RedissonReplicasTest covers replicas=connected. */
+/**
+ * The rows of the Spring table in docs/reference/routes.md about RLock.
+ * RedissonReplicasTest covers replicas=connected.
+ */
 class RedissonLockTest {
     private static Redis redis;
     private static RedissonClient client;

@@ -2,7 +2,10 @@ package outage.routes;
 
 import outage.support.Lab;
 
-/** Builds a world with the tables of {@link Shop}, in which routes run the steps of a row of docs/reference/routes.md. */
+/**
+ * Builds a world with the tables of {@link Shop}, in which routes run the steps of a row
+ * of docs/reference/routes.md.
+ */
 final class Steps {
     private final StringBuilder world = new StringBuilder("""
         machine phones
