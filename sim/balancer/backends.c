@@ -10,6 +10,7 @@
 #include "sim/engine/ready.h"
 #include "sim/balancer/balancer_state.h"
 #include "sim/balancer/copies.h"
+#include "sim/net/connector.h"
 
 #define TURN (UINT64_C(1) << 32) /* of a server of weight 1 */
 
@@ -76,15 +77,6 @@ void backend_add(struct world *world, uint32_t id, uint32_t place, uint32_t comp
     health_arm(world, id, place);
 }
 
-static unsigned count_list_items(const char *list)
-{
-    char word[NAME_BYTES];
-    unsigned count = 0;
-    while (text_list_next(&list, word, sizeof word))
-        count++;
-    return count;
-}
-
 /* A list with one weight for each name follows the order of to=.  Any other list may be older than
  * to=, so it follows the order in which the backends were added. */
 static void weights_read(struct world *world, uint32_t id)
@@ -92,7 +84,7 @@ static void weights_read(struct world *world, uint32_t id)
     struct balancer *b = balancer_of(world, id);
     const char *names = parameter_text(world, id, BALANCER_TO);
     const char *weights = parameter_text(world, id, BALANCER_WEIGHTS);
-    bool follows_names = count_list_items(names) == count_list_items(weights);
+    bool follows_names = names_count(names) == names_count(weights);
     struct error error;
     char word[24], name[NAME_BYTES];
     for (uint32_t i = 0; i < b->backend_count; i++) {
