@@ -211,7 +211,9 @@ static uint64_t key_at_risk(const struct world *world, const struct log *log,
     uint32_t after = holder_of(world, held, tip);
     struct walk walk = {held, after, UINT32_MAX, 0};
     uint64_t lost = 0;
-    for (uint32_t p = tip; p != 0;) {
+    /* The surviving value replaces all earlier ones, so only a partial write can be lost there. */
+    const uint32_t safe = journal_at(world)->has_partial_writes != 0 ? 0 : after;
+    for (uint32_t p = tip; p > safe;) {
         const struct journal_entry *entry = entry_at(world, p);
         bool lives = walk_lives(world, &walk, p);
         bool counts = p <= counted && ledger_is_acked(world, entry->write) &&

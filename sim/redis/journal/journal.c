@@ -179,8 +179,11 @@ uint32_t journal_append(struct world *world, uint32_t member, struct journal_ent
     uint32_t *own = vector_push(&world->region, &log->own, sizeof(uint32_t));
     if (own == NULL)
         return 0;
-    if (entry->op == OP_FLUSH)
-        flush_note(world, log, position);
+    if (entry->op != OP_SET) {
+        journal->has_partial_writes |= entry->op == OP_INCR || entry->op == OP_EDIT;
+        if (entry->op == OP_FLUSH)
+            flush_note(world, log, position);
+    }
     entry->writer = (uint16_t)member;
     entry->number = log->own.count - 1;
     *to = *entry;

@@ -43,6 +43,8 @@ struct shelf {
     struct vector marks;  /* u8 an entry: MARK_* of the write that has its place there */
     struct vector bits;   /* u64: one bit an entry, acked and there in its own place */
     struct vector blocks; /* u32 a block of entries: how many bits are set */
+    /* For each entry with MARK_REVIVED, a u32 holds the index of its row in `revived`. */
+    struct vector revived_rows;
 };
 
 /* What a store's process holds of the journal, and what became of the writes there. */
@@ -58,6 +60,7 @@ struct log {
     struct vector lineage; /* struct journal_interval */
     uint64_t stage[STAGE_COUNT];
     struct vector revived; /* struct log_revived */
+    uint64_t max_holder;   /* No row of `revived` has a later holder. */
     struct vector losses;  /* struct log_loss */
     struct vector faults;  /* struct log_loss: `from`, `to`, `at_ns`; only in worlds with a flush */
     struct vector
@@ -74,14 +77,14 @@ struct log {
 
 /* What all stores did, in one order. */
 struct journal {
-    uint32_t end; /* position of the last entry */
-    uint32_t unused;
-    struct vector chunks;   /* ref of LOG_CHUNK_BYTES */
-    struct vector logs;     /* struct log, by the members' numbers */
-    struct vector writers;  /* u32 by component: its number as a member, 0 none */
-    struct vector flushes;  /* u32: positions of OP_FLUSH */
-    struct vector texts;    /* struct journal_text */
-    struct vector versions; /* struct key_version, by position (sim/redis/versions.h) */
+    uint32_t end;                /* position of the last entry */
+    uint32_t has_partial_writes; /* It is 1 once an OP_INCR or an OP_EDIT exists. */
+    struct vector chunks;        /* ref of LOG_CHUNK_BYTES */
+    struct vector logs;          /* struct log, by the members' numbers */
+    struct vector writers;       /* u32 by component: its number as a member, 0 none */
+    struct vector flushes;       /* u32: positions of OP_FLUSH */
+    struct vector texts;         /* struct journal_text */
+    struct vector versions;      /* struct key_version, by position (sim/redis/versions.h) */
     struct key_names names;
     struct vector pictures;     /* u32: where its rows begin; they end where the next begins */
     struct vector picture_rows; /* struct journal_interval */
@@ -166,6 +169,8 @@ void log_put_place(struct world *world, struct log *log, uint32_t write, uint32_
 /* The write counts as there, thanks to the entry at `holder`, or as gone. */
 void log_keep(struct world *world, struct log *log, uint32_t write, uint32_t holder);
 void log_lose(struct world *world, struct log *log, uint32_t write, enum ledger_cause cause);
+/* Overwrites a row of `revived`, and records its index so that a loss needs no search. */
+void log_set_revived(struct world *world, struct log *log, uint32_t index, struct log_revived row);
 /* Its own place is in the lineage again. */
 void log_unrevive(struct world *world, struct log *log, uint32_t write);
 

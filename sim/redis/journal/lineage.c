@@ -142,7 +142,7 @@ static void move_revived(struct world *world, struct log *log)
         }
         if (row.holder != 0 && !log_in_lineage(world, log, row.holder))
             row.holder = 0;
-        *(struct log_revived *)vector_at(&world->region, &log->revived, kept++) = row;
+        log_set_revived(world, log, kept++, row);
     }
     log->revived.count = kept;
 }

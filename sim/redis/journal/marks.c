@@ -182,7 +182,7 @@ uint64_t journal_above(const struct world *world, uint32_t store, uint64_t posit
         const struct log *writer = log_of_writer(world, shelf->writer);
         sum += shelf_from(world, shelf, log_own_before(world, writer, position + 1));
     }
-    for (uint32_t i = 0; i < log->revived.count; i++) {
+    for (uint32_t i = 0; position < log->max_holder && i < log->revived.count; i++) {
         const struct log_revived *row = vector_at(&world->region, &log->revived, i);
         sum += row->holder > position;
     }
@@ -203,6 +203,8 @@ COLD void journal_visit_above(const struct world *world, uint32_t member, uint64
             if ((bits[n >> 6] >> (n & 63) & 1) != 0)
                 visitor->visit(visitor->user, entry_at(world, own[n])->write, own[n]);
     }
+    if (position != 0 && position >= log->max_holder)
+        return;
     for (uint32_t i = 0; i < log->revived.count; i++) {
         const struct log_revived *row = vector_at(&world->region, &log->revived, i);
         if (position == 0 || row->holder > position)
@@ -210,17 +212,36 @@ COLD void journal_visit_above(const struct world *world, uint32_t member, uint64
     }
 }
 
-static void revived_remove(struct world *world, struct log *log, uint32_t write)
+/* Returns the index in `revived` of the write that has this place, or UINT32_MAX. */
+static uint32_t revived_find(const struct world *world, const struct log *log, uint32_t place)
 {
-    for (uint32_t i = log->revived.count; i-- > 0;) {
-        struct log_revived *row = vector_at(&world->region, &log->revived, i);
-        if (row->write != write)
-            continue;
-        *row =
-            *(struct log_revived *)vector_at(&world->region, &log->revived, log->revived.count - 1);
-        log->revived.count--;
+    const struct spot spot = spot_of(world, log, place);
+    if (spot.shelf == NULL || spot.number >= spot.shelf->revived_rows.count)
+        return UINT32_MAX;
+    return *(uint32_t *)vector_at(&world->region, &spot.shelf->revived_rows, spot.number);
+}
+
+void log_set_revived(struct world *world, struct log *log, uint32_t index, struct log_revived row)
+{
+    const struct spot spot = spot_of(world, log, place_of(world, log, row.write));
+    *(struct log_revived *)vector_at(&world->region, &log->revived, index) = row;
+    if (row.holder > log->max_holder)
+        log->max_holder = row.holder;
+    if (spot.shelf != NULL &&
+        vector_reach(&world->region, &spot.shelf->revived_rows, spot.number, sizeof index))
+        *(uint32_t *)vector_at(&world->region, &spot.shelf->revived_rows, spot.number) = index;
+}
+
+static void revived_remove(struct world *world, struct log *log, uint32_t place)
+{
+    uint32_t index = revived_find(world, log, place);
+    assert(index < log->revived.count || world->region.full);
+    if (index >= log->revived.count)
         return;
-    }
+    const struct log_revived *last =
+        vector_at(&world->region, &log->revived, log->revived.count - 1);
+    log_set_revived(world, log, index, *last);
+    log->revived.count--;
 }
 
 /* Puts the weight of an acked write, which stands at `place`, into the log's sums, or takes it out.
@@ -232,16 +253,15 @@ static COLD void weigh(struct world *world, struct log *log, uint32_t write, uin
     unsigned mark = there ? 0 : mark_at(world, log, place);
     if ((mark & MARK_REVIVED) != 0) {
         mark_set(world, log, place, mark & ~MARK_REVIVED);
-        revived_remove(world, log, write);
+        revived_remove(world, log, place);
         return;
     }
     if (!there || log_in_lineage(world, log, place)) {
         set_bit(world, spot_of(world, log, place), there);
         return;
     }
-    struct log_revived *row = vector_push(&world->region, &log->revived, sizeof *row);
-    if (row != NULL)
-        *row = (struct log_revived){holder, write};
+    if (vector_push(&world->region, &log->revived, sizeof(struct log_revived)) != NULL)
+        log_set_revived(world, log, log->revived.count - 1, (struct log_revived){holder, write});
     mark_set(world, log, place, mark_at(world, log, place) | MARK_REVIVED);
 }
 
@@ -362,6 +382,12 @@ bool journal_check(const struct world *world, uint32_t member, struct text *why)
         for (uint32_t n = 0; n < shelf->marks.count; n++)
             there += log_mark_is(marks[n], MARK_THERE) &&
                      ledger_is_acked(world, entry_at(world, own[n])->write);
+    }
+    for (uint32_t i = 0; i < log->revived.count; i++) {
+        const struct log_revived *row = vector_at(&world->region, &log->revived, i);
+        if (ledger_differs(why, "journal: revived row", i,
+                           revived_find(world, log, log_place(world, log, row->write))))
+            return false;
     }
     return !ledger_differs(why, "journal: blocks", blocks, bits) &&
            !ledger_differs(why, "journal: there", there, log->there) &&

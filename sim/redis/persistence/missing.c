@@ -177,6 +177,25 @@ static void find_missing_writes_by_key(struct missing_search *search, const stru
                                   key_tip(world, search->id, key), row->counted, &visitor);
 }
 
+/* The files hold the history up to `own`, so only the keys that changed later can miss a write. */
+static void find_missing_writes_of_changed_keys(struct missing_search *search,
+                                                const struct pieces *files, uint64_t own)
+{
+    const struct world *world = search->world;
+    const struct keyspace *keys = &store_at(world, search->id)->keys;
+    const struct journal_visitor visitor = {count_write_if_missing, search};
+    search->others_hold_more = true;
+    for (uint64_t position = own + 1; position <= journal_end(world); position++) {
+        const struct journal_entry *entry = journal_entry(world, position);
+        if (entry->op == OP_FLUSH || entry->op == OP_EXPIRE || entry->op == OP_PERSIST)
+            continue;
+        const struct key_row *row = key_row(world, keys, entry->key);
+        if (row != NULL && key_tip(world, search->id, entry->key) == position)
+            journal_visit_key_outside(world, search->id, files->rows, files->count,
+                                      (uint32_t)position, row->counted, &visitor);
+    }
+}
+
 void store_find_missing_writes(const struct world *world, uint32_t member, struct loss_scan *scan)
 {
     const uint32_t id = journal_store(world, member);
@@ -190,7 +209,11 @@ void store_find_missing_writes(const struct world *world, uint32_t member, struc
             store_at(world, id)->down != 0 ? store_get_file_loss_cause(world, id) : LOST_RESYNC;
     if ((own != 0 && !journal_holds(world, id, own)) ||
         (prefix != 0 && journal_made_up(world, id, prefix))) {
-        find_missing_writes_by_key(&search, &files);
+        /* Other stores keep extending the journal, so its tail may be the longer search. */
+        if (journal_holds(world, id, own) && journal_end(world) - own < journal_above(world, id, 0))
+            find_missing_writes_of_changed_keys(&search, &files, own);
+        else
+            find_missing_writes_by_key(&search, &files);
         return;
     }
     /* Screens ask several times a second, so the common cases need no pass over the writes. */
