@@ -7,6 +7,7 @@
 #include "lab/app/clock/drive.h"
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/input/dispatch.h"
+#include "lab/app/input/timeline_drag.h"
 #include "lab/app/input/update.h"
 #include "lab/app/pictures/code.h"
 #include "lab/app/explore/tradeoffs/json.h"
@@ -64,14 +65,23 @@ static void write_field(struct json *json, struct model *model, const struct can
     json_close(json, '}');
 }
 
+/* Each column of a timeline has its own time, but the page needs only the area that they cover. */
+static struct spot area_spot_at(const struct canvas *canvas, int row, int column)
+{
+    struct spot spot = canvas_spot_at(canvas, row, column);
+    if (spot.kind == SPOT_TIME)
+        spot.value = 0;
+    return spot;
+}
+
 /* Returns how many cells from this one on have the same spot, or 0 if the run starts earlier. */
 static int run_at(const struct canvas *canvas, int row, int column, struct spot spot)
 {
     int end = column;
     if (row < 0 || row >= canvas->rows ||
-        (column > 0 && spot_is(spot, canvas_spot_at(canvas, row, column - 1))))
+        (column > 0 && spot_is(spot, area_spot_at(canvas, row, column - 1))))
         return 0;
-    while (end < canvas->columns && spot_is(spot, canvas_spot_at(canvas, row, end)))
+    while (end < canvas->columns && spot_is(spot, area_spot_at(canvas, row, end)))
         end++;
     return end - column;
 }
@@ -92,11 +102,12 @@ static const char *block_text(const struct model *model, struct spot spot, int c
 
 static void write_targets(struct json *json, const struct model *model, const struct canvas *canvas)
 {
+    bool can_seek = timeline_can_seek(model);
     json_open(json, "targets", '[');
     for (int row = 0; row < canvas->rows; row++)
         for (int column = 0; column < canvas->columns; column++) {
-            struct spot spot = canvas_spot_at(canvas, row, column);
-            bool is_target = spot.kind != SPOT_NONE && spot.kind != SPOT_TIME;
+            struct spot spot = area_spot_at(canvas, row, column);
+            bool is_target = spot.kind != SPOT_NONE && (spot.kind != SPOT_TIME || can_seek);
             int columns = is_target ? run_at(canvas, row, column, spot) : 0, rows = 1;
             if (!columns || run_at(canvas, row - 1, column, spot) == columns)
                 continue;
@@ -107,6 +118,8 @@ static void write_targets(struct json *json, const struct model *model, const st
             json_u64(json, "column", (uint64_t)column);
             json_u64(json, "rows", (uint64_t)rows);
             json_u64(json, "columns", (uint64_t)columns);
+            if (spot.kind == SPOT_TIME)
+                json_bool(json, "isTimeline", true);
             if (block_text(model, spot, columns))
                 json_string(json, "command", block_text(model, spot, columns));
             json_close(json, '}');
@@ -183,7 +196,7 @@ static void write_experiment(struct json *json, const struct model *model)
     }
     struct explore_caption caption;
     char button[EXPLORE_LABEL_BYTES] = "";
-    explore_make_caption(&caption, explore, true, model->language);
+    explore_make_caption(&caption, model);
     explore_append_main_button_label(&TEXT(button), explore, model->language);
     json_open(json, "experiment", '{');
     json_string(json, "name", explore->experiment->name);
@@ -191,7 +204,7 @@ static void write_experiment(struct json *json, const struct model *model)
     write_without_styles(json, "detail", caption.detail);
     write_without_styles(json, "button", button);
     json_bool(json, "isTouring", explore_is_touring(explore));
-    json_bool(json, "hasPicture", explore->playback.has_frame || explore->stepper);
+    json_bool(json, "hasPicture", explore->player.snapshot || explore->stepper);
     json_bool(json, "isComputing", explore_is_computing(explore));
     write_shown_tradeoffs(json, explore, model->language);
     json_close(json, '}');
@@ -234,7 +247,7 @@ void bridge_report(struct screen_loop *screen)
     json_bool(&json, "isRunning",
               drive_moving(&model->drive) ||
                   (explore_is_shown(model) && !tradeoffs_is_shown(model) &&
-                   explore_get_state(model)->playback.is_playing));
+                   explore_get_state(model)->player.is_playing));
     json_bool(&json, "hasRun",
               model->session && !model->guide && model->screen->shows & SHOWS_CLOCK &&
                   model_place(model) == model->screen);

@@ -1,6 +1,7 @@
 /* outage explore: lists the experiments, opens one, or prints its table. */
 #include <unistd.h>
 
+#include "lab/app/explore/arguments.h"
 #include "lab/app/explore/stepper/stepper.h"
 #include "lab/base/files/alloc.h"
 #include "lab/base/words/printable.h"
@@ -39,7 +40,9 @@ static void write_faults_json(struct json *json, const char *name,
         if (!bitset_contains(faults, i))
             continue;
         json_open(json, NULL, '{');
-        json_string(json, "key", experiment->actions[plan->faults[i].action].key);
+        char key[NAME_BYTES] = "";
+        plan_append_fault_key(&TEXT(key), experiment, &plan->faults[i]);
+        json_string(json, "key", key);
         json_u64(json, "time", plan->faults[i].time_ns);
         json_close(json, '}');
     }
@@ -96,6 +99,8 @@ static void write_table_json(const struct explore *explore, const int *values, i
             write_value_name(&json, experiment->controls[i].name, experiment, plan, i);
     json_close(&json, '}');
     write_faults_json(&json, "faults", experiment, plan, UINT32_MAX);
+    if (plan->moment_ns)
+        json_u64(&json, "moment", plan->moment_ns);
     json_open(&json, "rows", '[');
     for (int i = 0; i < count; i++)
         if (explore_find_table_row_for_value(explore, values[i]))
@@ -182,6 +187,24 @@ static enum orders_format choose_orders_format(const struct explore_arguments *c
     return command->prints_markdown ? ORDERS_AS_MARKDOWN : ORDERS_AS_TEXT;
 }
 
+/* JSON and Markdown state their settings. The line comes last, so that the rows keep their places.
+ */
+static void print_implied_settings(const struct explore *explore,
+                                   const struct explore_arguments *command)
+{
+    char settings[LINE_BYTES] = "";
+    const struct experiment_plan *plan = &explore->position.plan;
+    uint32_t implied = explore_find_implied_settings(
+        explore->experiment, plan, command->request.words, command->request.word_count);
+    if (!implied || command->prints_json || command->prints_markdown)
+        return;
+    plan_append_settings(&TEXT(settings), explore->experiment, plan, implied);
+    printf(tr(command->screen.language,
+              "\nThis table uses %s, which the settings that you named require.\n",
+              "\n지정한 설정에 필요하므로 %s 값을 함께 적용했습니다.\n"),
+           PRINTABLE(settings));
+}
+
 static const struct error_code FAIL_NEEDS_REQUESTS[1] = {
     {.message = {
          {"--fail needs a file with `request` lines, because only two requests get a verdict",
@@ -204,6 +227,8 @@ static int compute_and_print_table(struct explore *explore, const struct explore
             explore_print_execution_orders(explore, choose_orders_format(command), language, why);
     else
         printed = compute_and_print_rows(explore, command, language, why);
+    if (printed)
+        print_implied_settings(explore, command);
     if (printed && command->fails_unless_safe &&
         stepper_find_row(explore, stepper_get_selected_row(explore))->counts.verdict != RACE_SAFE)
         return STATUS_FAILED;

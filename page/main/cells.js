@@ -5,8 +5,9 @@ import {grid, terminal} from './terminal.js';
 
 /** @typedef {{clientX: number, clientY: number}} Point */
 /** @typedef {{row: number, column: number}} Cell Both count from 0. */
+/** @typedef {{move: (point: Point) => void, end: () => void}} Drag */
 
-const LEFT = 0, WHEEL_UP = 64, WHEEL_DOWN = 65;
+const LEFT = 0, LEFT_MOTION = 32, WHEEL_UP = 64, WHEEL_DOWN = 65;
 
 /** @param {number} value @param {number} first @param {number} count */
 const clamp = (value, first, count) => Math.max(first, Math.min(first + count - 1, value));
@@ -27,7 +28,7 @@ export function cellAt({clientX, clientY}) {
 
 /**
  * The closest cell that can be clicked, if there is one within `reach` pixels.
- * @param {Point} point @param {number} reach @returns {Cell | undefined}
+ * @param {Point} point @param {number} reach @returns {Cell & {isTimeline?: boolean} | undefined}
  */
 export function targetNear(point, reach) {
   const {left, top, width, height} = grid(), under = cellAt(point);
@@ -39,20 +40,40 @@ export function targetNear(point, reach) {
       Math.max(0, Math.abs(point.clientY - top - (row + 0.5) * height) - height / 2));
     if (distance > reach) continue;
     reach = distance;
-    closest = {row, column};
+    closest = {row, column, isTimeline: target.isTimeline};
   }
   return closest;
 }
 
+/** @param {number} button @param {Cell} cell */
+function mouseReport(button, {row, column}, isRelease = false) {
+  return `\x1b[<${button};${column + 1};${row + 1}${isRelease ? 'm' : 'M'}`;
+}
+
 /** @param {Cell} cell */
-export function clickReport({row, column}) {
-  const press = `\x1b[<${LEFT};${column + 1};${row + 1}`;
-  return `${press}M${press}m`;
+export function clickReport(cell) {
+  return mouseReport(LEFT, cell) + mouseReport(LEFT, cell, true);
+}
+
+/**
+ * Presses the button on a timeline. Only a new column is reported, because the row does not affect the time.
+ * @param {(text: string) => void} send @param {Cell} start @returns {Drag}
+ */
+export function startDrag(send, {row, column}) {
+  send(mouseReport(LEFT, {row, column}));
+  return {
+    move(point) {
+      const previous = column;
+      column = cellAt(point).column;
+      if (column !== previous) send(mouseReport(LEFT_MOTION, {row, column}));
+    },
+    end: () => send(mouseReport(LEFT, {row, column}, true)),
+  };
 }
 
 /** @param {Cell} cell @param {boolean} isUp */
-export function wheelReport({row, column}, isUp) {
-  return `\x1b[<${isUp ? WHEEL_UP : WHEEL_DOWN};${column + 1};${row + 1}M`;
+export function wheelReport(cell, isUp) {
+  return mouseReport(isUp ? WHEEL_UP : WHEEL_DOWN, cell);
 }
 
 /** While the room itself can scroll, the wheel and a swipe belong to the browser. @param {boolean} isUp */

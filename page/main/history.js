@@ -4,6 +4,8 @@ import {say} from './words.js';
 
 /** Marks the entries that the running lab can open without a restart. */
 const OWN = 'outage';
+const REPLACE_INTERVAL_MS = 2000, REPLACE_BURST = 10;
+let replaceTokens = REPLACE_BURST, refilledAtMs = 0;
 /** The address of the last frame. It is undefined until the lab answers a new address. @type {string | null | undefined} */
 let shown;
 /** The place of that frame. A new address in the same place replaces the entry. @type {string | null} */
@@ -18,12 +20,23 @@ export function isOwnEntry() {
   return history.state === OWN;
 }
 
+/** Browsers limit changes of the history, so a token bucket slows down an address that follows the clock. */
+function takeReplaceToken() {
+  const nowMs = performance.now();
+  replaceTokens = Math.min(REPLACE_BURST, replaceTokens + (nowMs - refilledAtMs) / REPLACE_INTERVAL_MS);
+  refilledAtMs = nowMs;
+  if (replaceTokens < 1) return false;
+  replaceTokens--;
+  return true;
+}
+
 /** @param {import('./state.js').State} state */
-function record({address, place, screen}) {
+function record({address, place, screen, isRunning}) {
   // No address opens an incident's console, so that screen has refused Back and needs its entry again.
   const isArrival = shown === undefined && screen !== 'call';
   if (address === shown) return;
   const staysInPlace = shown !== undefined && place === shownPlace;
+  if (staysInPlace && isRunning && !takeReplaceToken()) return; // A later frame tries again.
   shown = address;
   shownPlace = place;
   // A screen without an address repeats the previous one, so that Back leaves that screen.

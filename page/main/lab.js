@@ -67,7 +67,7 @@ export function type(text) {
   else if (text === '\r') start();
 }
 
-/** @param {string} text an address with its `#`, `theme dark|light`, `motion reduce|full` or `share` */
+/** @param {string} text an address with its `#`, `theme dark|light`, `motion reduce|full`, `visibility hidden|visible` or `share` */
 function request(text) {
   lab?.program.request(text);
 }
@@ -75,6 +75,11 @@ function request(text) {
 export function followPreferences() {
   matchMedia('(prefers-color-scheme: light)').addEventListener('change', ({matches}) => request(`theme ${matches ? 'light' : 'dark'}`));
   reducedMotion.addEventListener('change', ({matches}) => request(`motion ${matches ? 'reduce' : 'full'}`));
+}
+
+/** Browsers do not throttle a worker's timers, so the lab has to stop its own clock in a hidden tab. */
+export function followVisibility() {
+  document.addEventListener('visibilitychange', () => request(`visibility ${document.visibilityState}`));
 }
 
 /** Opens the address after Back or Forward. A restart saves an unsaved world, so that case takes one. */
@@ -133,6 +138,7 @@ function run(what, files, keeps) {
   isLeaving = false;
   expectArrival();
   if (reducedMotion.matches) request('motion reduce');
+  if (document.visibilityState === 'hidden') request('visibility hidden');
   if (keeps) takeKeys(); // a picture in a blog must not scroll the blog to itself
   program.ended.then(status => {
     started.ended = true;

@@ -1,5 +1,5 @@
-// A drag selects text, as on any page. Only clicks and the wheel reach the lab.
-import {cellAt, clickReport, isOnCells, roomScrolls, targetNear, wheelReport} from './cells.js';
+// A drag selects text, as on any page. Only clicks, the wheel and drags on a timeline reach the lab.
+import {cellAt, clickReport, isOnCells, roomScrolls, startDrag, targetNear, wheelReport} from './cells.js';
 import {element} from './notice.js';
 import {onState} from './state.js';
 import {grid, terminal} from './terminal.js';
@@ -7,13 +7,40 @@ import {grid, terminal} from './terminal.js';
 const MOUSE_TRACKING_MODE = 1000;
 const CLICK_PIXELS = 5; // A pointer that moves further is selecting.
 
+/** @param {MouseEvent} event */
+function isPlainPress(event) {
+  return event.button === 0 && !event.shiftKey && !event.ctrlKey && event.target !== element('room') && isOnCells(event);
+}
+
+/** @param {(text: string) => void} send */
+function listenToTimelineDrags(send) {
+  /** @type {import('./cells.js').Drag | undefined} */
+  let drag;
+  const end = () => {
+    drag?.end();
+    drag = undefined;
+  };
+  element('room').addEventListener('mousedown', event => {
+    const cell = targetNear(event, 0);
+    if (!cell?.isTimeline || !isPlainPress(event)) return;
+    // Both xterm.js and the browser would start a selection.
+    event.stopPropagation();
+    event.preventDefault();
+    terminal.clearSelection();
+    terminal.focus();
+    drag = startDrag(send, cell);
+  }, {capture: true});
+  // The release is lost if another window takes the pointer, so motion without a button also ends the drag.
+  addEventListener('mousemove', event => (event.buttons ? drag?.move(event) : end()));
+  addEventListener('mouseup', end);
+}
+
 /** @param {(text: string) => void} send */
 function listenToClicks(send) {
   /** @type {MouseEvent | undefined} */
   let press;
   element('room').addEventListener('mousedown', event => {
-    const isPlain = event.button === 0 && !event.shiftKey && !event.ctrlKey;
-    press = isPlain && event.target !== element('room') && isOnCells(event) ? event : undefined;
+    press = isPlainPress(event) ? event : undefined;
   });
   addEventListener('mouseup', ({clientX, clientY}) => {
     const start = press;
@@ -57,6 +84,7 @@ export function listenToMouse(send, labScrolls) {
   // xterm.js selects without a modifier only while it does not track the mouse.
   terminal.parser.registerCsiHandler({prefix: '?', final: 'h'}, modes => modes.includes(MOUSE_TRACKING_MODE));
   listenToClicks(send);
+  listenToTimelineDrags(send);
   listenToWheel(send, labScrolls);
   showHandOverTargets();
 }

@@ -6,7 +6,7 @@ import {takeChosenFolder, takeDroppedFolder} from './folder.js';
 import {listenToHangul} from './hangul.js';
 import {followHistory} from './history.js';
 import {listenToKeys, takeKeys, toggleKeyboard} from './keyboard.js';
-import {followAddress, followPreferences, followSize, hasUnsaved, isEmbedded, leaveAddress, shareScreen, start, type} from './lab.js';
+import {followAddress, followPreferences, followSize, followVisibility, hasUnsaved, isEmbedded, leaveAddress, shareScreen, start, type} from './lab.js';
 import {listenToMouse} from './mouse.js';
 import {dialog, element, hideLoading, showNotice} from './notice.js';
 import {followForReaders} from './reader.js';
@@ -89,6 +89,7 @@ function begin() {
   listenToDrops();
   followHistory(isEmbedded);
   followPreferences();
+  followVisibility();
   followForReaders();
   showCopyButtons();
   dialog.addEventListener('close', () => isEmbedded() || takeKeys());

@@ -1,7 +1,7 @@
 // What the lab reports about each frame (lab/bridge.c). Rows and columns count from 0.
 
 /**
- * @typedef {{row: number, column: number, rows: number, columns: number, command?: string}} Target
+ * @typedef {{row: number, column: number, rows: number, columns: number, command?: string, isTimeline?: boolean}} Target
  * @typedef {{numeric: boolean, label: string, unit: string, row: number, column: number, columns: number, text: string}} Field
  */
 

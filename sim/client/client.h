@@ -277,6 +277,8 @@ static inline struct client *client_of(const struct world *world, uint32_t id)
 /* Returns how many members cannot send, because they wait for an acknowledgment (resend=yes). */
 uint32_t client_unacknowledged(const struct world *world, uint32_t id);
 bool client_read_recovered(struct world *world, uint32_t id, struct value *value);
+/* Returns whether only the lab measures this, so that a monitor cannot scrape it. */
+bool client_hides_metric(const struct metric *row);
 static inline bool client_closed_loop(const struct world *world, uint32_t id)
 {
     return parameter_get(world, id, CLIENT_RATE) == CLIENT_RATE_MAX;

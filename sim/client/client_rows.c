@@ -176,24 +176,40 @@ static bool read_waits(struct world *world, uint32_t id, struct value *value)
                                                              : request_at(world, oldest)->due_ns));
 }
 
-/* `states` has a bit for each that counts. */
-static bool read_members(struct world *world, uint32_t id, unsigned states, struct value *value)
-{
-    const struct client *c = client_of(world, id);
-    uint64_t count = 0;
-    for (uint32_t i = 1; c->connected < c->crowd.begun && i <= c->crowd.begun; i++)
-        count += states >> member_at(world, c, i)->state & 1;
-    return c->is_crowd && metric_result(value, count);
-}
-
 static bool read_connecting(struct world *world, uint32_t id, struct value *value)
 {
-    return read_members(world, id, 1u << MEMBER_CONNECTING | 1u << MEMBER_RETRYING, value);
+    const struct client *c = client_of(world, id);
+    return c->is_crowd && metric_result(value, c->crowd.trying);
 }
 
 static bool read_gave_up(struct world *world, uint32_t id, struct value *value)
 {
-    return read_members(world, id, 1u << MEMBER_GONE, value);
+    const struct client *c = client_of(world, id);
+    return c->is_crowd && metric_result(value, c->crowd.gave_up);
+}
+
+static bool read_arrived(struct world *world, uint32_t id, struct value *value)
+{
+    const struct client *c = client_of(world, id);
+    return c->is_crowd && metric_result(value, c->crowd.begun);
+}
+
+static bool read_connected_max(struct world *world, uint32_t id, struct value *value)
+{
+    const struct client *c = client_of(world, id);
+    return c->is_crowd && metric_result(value, c->crowd.connected_max);
+}
+
+static bool read_disconnects(struct world *world, uint32_t id, struct value *value)
+{
+    const struct client *c = client_of(world, id);
+    return c->is_crowd && metric_result(value, c->crowd.disconnects);
+}
+
+bool client_hides_metric(const struct metric *row)
+{
+    return row->read == read_arrived || row->read == read_connected_max ||
+           row->read == read_disconnects;
 }
 
 static bool read_last_connects(struct world *world, uint32_t id, struct value *value)
@@ -478,6 +494,16 @@ const struct metric client_metrics[] = {
      "(op=publish)",
      "발행 후 처리되지도 유실되지도 않은 메시지 수. 워커가 받아 둔 메시지도 포함합니다(op=publish)",
      .sense = SENSE_BACKLOG, .needs = {"op=publish"}},
+    {"arrived", UNIT_COUNT, METRIC_GAUGE, 0, read_arrived,
+     "Users who have arrived, whether or not they are connected (op=ws, op=location)",
+     "접속을 시작한 사용자 수. 연결되지 않은 사용자도 포함합니다(op=ws, op=location)",
+     .sense = SENSE_NEUTRAL},
+    {"connected_max", UNIT_COUNT, METRIC_GAUGE, 0, read_connected_max,
+     "Most users who were connected at once (op=ws, op=location)",
+     "최대 동시 접속자 수(op=ws, op=location)", .sense = SENSE_NEUTRAL},
+    {"disconnects", UNIT_COUNT, METRIC_COUNTER, 0, read_disconnects,
+     "Times that a user lost an open connection (op=ws, op=location)",
+     "사용자의 열린 연결이 끊긴 횟수(op=ws, op=location)", .sense = SENSE_HARM},
     POOL_METRIC_ROWS(SENDS_SQL, SENDS_SQL),
     CURE_METRIC_ROWS,
     RESTART_METRIC_ROWS,

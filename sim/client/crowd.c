@@ -44,6 +44,20 @@ static bool members_reach(struct world *world, uint32_t id, uint32_t number)
     return true;
 }
 
+static bool member_is_trying(const struct member *m)
+{
+    return m->state == MEMBER_CONNECTING || m->state == MEMBER_RETRYING;
+}
+
+void member_set_state(struct crowd *crowd, struct member *m, enum member_state state)
+{
+    crowd->trying -= member_is_trying(m);
+    crowd->gave_up -= m->state == MEMBER_GONE;
+    m->state = state;
+    crowd->trying += member_is_trying(m);
+    crowd->gave_up += m->state == MEMBER_GONE;
+}
+
 /* --- what a member waits for ---------------------------------------------------------------- */
 
 void member_cancel(struct world *world, uint32_t id, uint32_t number)
@@ -102,7 +116,7 @@ void member_connect(struct world *world, uint32_t id, uint32_t number)
     struct member *m = member_at(world, c, number);
     const struct tcp_options options = speak_options(world, id);
     uint32_t to = component_find(world, parameter_text(world, id, CLIENT_TO));
-    m->state = MEMBER_CONNECTING;
+    member_set_state(&c->crowd, m, MEMBER_CONNECTING);
     m->since_ns = world->now_ns;
     m->to = to;
     m->tries++;
@@ -136,12 +150,13 @@ static void member_retry(struct world *world, uint32_t id, uint32_t number)
     struct client *c = client_of(world, id);
     struct member *m = member_at(world, c, number);
     if (number > c->crowd.begun) {
-        m->state = MEMBER_NEW;
+        member_set_state(&c->crowd, m, MEMBER_NEW);
         m->tries = 0;
         return;
     }
     uint64_t tries = m->tries == 0 ? 1 : m->tries; /* lost while it was open: the first retry */
-    m->state = tries > cures_of(world, id)->rules.retries ? MEMBER_GONE : MEMBER_RETRYING;
+    member_set_state(&c->crowd, m,
+                     tries > cures_of(world, id)->rules.retries ? MEMBER_GONE : MEMBER_RETRYING);
     if (m->state == MEMBER_GONE)
         return;
     c->retries++;
@@ -157,6 +172,7 @@ void member_lost(struct world *world, uint32_t id, uint32_t number)
         c->connect_failures++;
         trace(world, id, TRACE_CONNECT_FAILED, m->to, 0);
     } else if (m->state == MEMBER_OPEN) {
+        c->crowd.disconnects++;
         trace(world, id, TRACE_CONNECTION_LOST, m->to, 0);
     }
     member_close(world, id, number);
@@ -187,10 +203,12 @@ void member_opened(struct world *world, uint32_t id, uint32_t number)
     struct client *c = client_of(world, id);
     struct member *m = member_at(world, c, number);
     connecting_remove(world, c, number);
-    m->state = MEMBER_OPEN;
+    member_set_state(&c->crowd, m, MEMBER_OPEN);
     m->tries = 0;
     c->connected++;
     c->connects++;
+    if (c->connected > c->crowd.connected_max)
+        c->crowd.connected_max = c->connected;
     tenths_add(&c->crowd.opened, world->now_ns, 1);
     dark_follow(world, id);
     histogram_record(&world->region, &c->crowd.connect_times, world->now_ns - m->since_ns);
@@ -321,10 +339,10 @@ static void crowd_count_changed(struct world *world, uint32_t id)
         if (m->state == MEMBER_OPEN && !c->crowd.is_location) {
             chat_leave(world, id, number);
             c->connected--;
-            m->state = MEMBER_LEAVING;
+            member_set_state(&c->crowd, m, MEMBER_LEAVING);
         } else if (m->state != MEMBER_LEAVING) {
             member_close(world, id, number);
-            m->state = MEMBER_NEW;
+            member_set_state(&c->crowd, m, MEMBER_NEW);
             m->tries = 0;
         }
     }
@@ -407,7 +425,7 @@ void crowd_end(struct world *world, uint32_t id)
         arena_give(&world->region, c->crowd.members,
                    (uint64_t)c->crowd.limit * sizeof(struct member));
     c->crowd.members = 0;
-    c->crowd.limit = c->crowd.begun = 0;
+    c->crowd.limit = c->crowd.begun = c->crowd.trying = c->crowd.gave_up = 0;
     c->crowd.connecting = (struct row_list){0, 0};
 }
 

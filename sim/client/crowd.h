@@ -40,6 +40,9 @@ static inline struct member *member_at(const struct world *world, const struct c
     return (struct member *)arena_at(&world->region, c->crowd.members) + (number - 1);
 }
 
+/* Every change of state goes through here, so that no metric has to visit all members. */
+void member_set_state(struct crowd *crowd, struct member *m, enum member_state state);
+
 /* What a connection of op=location has seen of what it follows. */
 struct view {
     uint64_t at_ns;    /* one of the times at which it moves, and 1; 0: not drawn yet */

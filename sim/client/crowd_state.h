@@ -19,6 +19,8 @@ struct crowd {
     uint32_t limit;
     uint32_t begun; /* 1 to this have had their turn to connect */
     struct row_list connecting;
+    uint32_t trying, gave_up; /* member_set_state() counts these. */
+    uint64_t connected_max, disconnects;
     uint64_t send_rate;             /* that their next messages were reckoned at */
     uint64_t messages;              /* sent so far */
     uint64_t numbered;              /* messages of all that share its rooms */

@@ -47,6 +47,15 @@ bool downtime_is_ongoing(const struct world *world)
     return request_outage_ns(world) != 0 || connection_outage_ns(world) != 0;
 }
 
+bool downtime_is_imminent(const struct world *world)
+{
+    const struct request_gaps *gaps = &downtime_state(world)->requests;
+    uint64_t gap_ns = world->now_ns - gaps->start_ns;
+    return gaps->sent >= gaps->failed + OUTAGE_MIN_FAILURES && gaps->latency_ns != 0 &&
+           gap_ns >= DOWNTIME_MIN_FAILING_NS * 3 / 4 &&
+           gap_ns > STALL_LATENCY_FACTOR * gaps->latency_ns;
+}
+
 void downtime_close_gap(struct world *world)
 {
     struct request_gaps *gaps = &downtime_state(world)->requests;

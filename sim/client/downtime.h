@@ -40,6 +40,8 @@ struct world_outages {
 /* Includes the outage in progress, and never decreases. */
 uint64_t downtime_ns(const struct world *world);
 bool downtime_is_ongoing(const struct world *world);
+/* Returns whether responses have stopped, even if not yet for long enough to count as an outage. */
+bool downtime_is_imminent(const struct world *world);
 
 void downtime_record_failure(struct world *world, uint64_t due_ns);
 /* Takes the long-lived connections of all clients: those that should be open, and those that are.

@@ -159,7 +159,7 @@ bool location_rests(struct world *world, uint32_t id, uint32_t number)
     uint64_t wait_ns = parameter_get(world, id, CLIENT_INTERVAL);
     if (m->due_ns > world->now_ns)
         wait_ns = m->due_ns - world->now_ns;
-    m->state = MEMBER_RESTING;
+    member_set_state(&client_of(world, id)->crowd, m, MEMBER_RESTING);
     m->tries = 0;
     member_wait(world, id, number, wait_ns);
     return true;

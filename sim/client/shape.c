@@ -219,6 +219,20 @@ void shape_was_set(struct world *world, uint32_t id, const bool *given)
     follow(world, shape);
 }
 
+void shape_add_users(struct world *world, uint32_t id, uint32_t count)
+{
+    struct shape *shape = shape_of(world, id);
+    bool is_spiked = shape != NULL && shape->parameter == CLIENT_CONNECTIONS;
+    uint64_t users = is_spiked ? shape->usual : value_now(world, id, CLIENT_CONNECTIONS);
+    users = min_u64(users + count, client_parameters[CLIENT_CONNECTIONS].maximum);
+    if (is_spiked) {
+        shape->usual = shape->written = users;
+        follow(world, shape);
+    } else {
+        put(world, id, CLIENT_CONNECTIONS, users, users);
+    }
+}
+
 /* What an event of a rush carries. */
 struct rush {
     uint32_t client, life; /* with this life of the process it ends */

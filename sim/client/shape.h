@@ -35,6 +35,8 @@ bool shape_day(struct world *world, uint32_t id, unsigned parameter, const struc
 void shape_spike_end(struct world *world, uint32_t id);
 /* So many requests, evenly within this time. */
 void shape_rush(struct world *world, uint32_t id, uint32_t count, uint64_t within_ns);
+/* Raises a crowd's `connections` as `set` would, up to the maximum of that parameter. */
+void shape_add_users(struct world *world, uint32_t id, uint32_t count);
 
 /* A command has set those of the client's parameters that are `given`. */
 void shape_was_set(struct world *world, uint32_t id, const bool *given);

@@ -152,6 +152,11 @@ bool fault_rush(struct world *world, const struct command *command, struct text 
         !options_read(command, 3, options, error))
         return false;
     const struct client *client = client_of(world, id);
+    /* Users arrive at connect_rate, so `within` remains an error for them. */
+    if (component_at(world, id)->up && client->is_crowd && command->count == 3) {
+        shape_add_users(world, id, (uint32_t)count);
+        return true;
+    }
     const struct error_code *why = !component_at(world, id)->up ? ERROR_NOT_UP
                                    : client->nowhere            ? ERROR_SHAPE_NOWHERE
                                    : client->is_crowd           ? ERROR_SHAPE_CROWD

@@ -76,7 +76,8 @@ static bool is_unused(const struct world *world, uint32_t part, const struct met
         return world->history == 0;
     if (kind == KIND_CLIENT && row->offset == offsetof(struct client, logged_out))
         return client_of(world, part)->people.count == 0;
-    return (kind == KIND_SERVER && server_keeps_quiet(world, part, row)) ||
+    return (kind == KIND_CLIENT && client_hides_metric(row)) ||
+           (kind == KIND_SERVER && server_keeps_quiet(world, part, row)) ||
            (kind == KIND_WORKER && worker_keeps_quiet(world, part, row)) ||
            is_of_no_pool(world, part, row) || balancer_metric_is_off(world, part, row) ||
            fleet_hides(world, part, row);

@@ -147,12 +147,14 @@ static void network_event(struct world *world, uint32_t id, const struct event *
         tcp_event(world, event);
 }
 
-enum { READ_PACKETS, READ_BYTES, READ_DROPPED };
+enum { READ_PACKETS, READ_BYTES, READ_DROPPED, READ_CONFIGURED_LOSS };
 
 static uint64_t way_read(const struct world *world, uint32_t from, uint32_t to, unsigned metric)
 {
     uint32_t at = way_find(world, from, to);
     const struct way *way = at ? way_at(world, at) : NULL;
+    if (metric == READ_CONFIGURED_LOSS)
+        return way ? way->values[LINK_LOSS] : parameter_get(world, world->network, LINK_LOSS);
     if (!way)
         return 0;
     return metric == READ_PACKETS ? way->packets : metric == READ_BYTES ? way->bytes : way->dropped;
@@ -180,6 +182,11 @@ static bool read_dropped(struct world *world, uint32_t id, struct value *value)
     return read_both(world, id, READ_DROPPED, value);
 }
 
+static bool read_configured_loss(struct world *world, uint32_t id, struct value *value)
+{
+    return read_both(world, id, READ_CONFIGURED_LOSS, value);
+}
+
 static const struct metric metrics[] = {
     {"packets", UNIT_COUNT, METRIC_COUNTER, 0, read_packets,
      "Packets sent in both directions, including dropped ones",
@@ -190,6 +197,9 @@ static const struct metric metrics[] = {
     {"dropped", UNIT_COUNT, METRIC_COUNTER, 0, read_dropped,
      "Packets dropped due to packet loss, a full queue or a link failure",
      "손실, 큐 초과, 링크 단절로 드롭된 패킷 수", .sense = SENSE_HARM},
+    {"configured_loss", UNIT_PERCENT, METRIC_GAUGE, 0, read_configured_loss,
+     "Current loss setting, averaged over both directions", "현재 loss 설정값의 양방향 평균",
+     .sense = SENSE_NEUTRAL},
 };
 
 bool link_read(const struct world *world, uint32_t a, uint32_t b, unsigned metric,
@@ -197,6 +207,8 @@ bool link_read(const struct world *world, uint32_t a, uint32_t b, unsigned metri
 {
     value->unit = metrics[metric].unit;
     value->number = (int64_t)(way_read(world, a, b, metric) + way_read(world, b, a, metric));
+    if (metric == READ_CONFIGURED_LOSS)
+        value->number /= 2;
     return true;
 }
 

@@ -56,6 +56,52 @@ uint32_t route_view(const struct world *world, ref definition, struct line_view 
     return code->line_count;
 }
 
+static bool find_value_read(const struct world *world, const struct run *run, int64_t *value)
+{
+    const struct route_line *lines = route_definition_at(world, run->definition)->lines;
+    for (unsigned i = run->origin.line; run->depth != 0 && i-- > 0;)
+        if (lines[i].step.type == STEP_SELECT && lines[i].variable != 0 && !lines[i].step.limit) {
+            *value = run->variables[lines[i].variable - 1].number;
+            return true;
+        }
+    return false;
+}
+
+static bool is_registered_process(const struct world *world, uint32_t id)
+{
+    for (uint32_t i = 0; world->runs != 0 && i < run_registry(world)->processes.count; i++)
+        if (*(uint32_t *)vector_at(&world->region, &run_registry(world)->processes, i) == id)
+            return true;
+    return false;
+}
+
+bool route_view_process(const struct world *world, uint32_t id, struct process_view *view)
+{
+    uint64_t oldest_ns = TIME_NEVER;
+    unsigned furthest_line = 0;
+    *view = (struct process_view){0};
+    if (!is_registered_process(world, id))
+        return false;
+    for (uint32_t index = 1; index <= runs_of(world, id)->runs.used; index++) {
+        const struct run *run = run_at(world, id, index);
+        if (run->state != RUN_IS_WAITING && run->state != RUN_IS_DELAYED)
+            continue;
+        const struct route_line *line = run_line(world, run);
+        view->waiting[run->wait]++;
+        if (line->iterator != 0 && line->step.type == STEP_CALL && run->started_ns < oldest_ns) {
+            oldest_ns = run->started_ns;
+            view->calls_done = run->origin.iteration;
+            view->calls_total = (uint32_t)run->variables[line->list.number].number;
+        }
+        if (run->wait == RUN_WAIT_NONE && run->origin.line > furthest_line &&
+            find_value_read(world, run, &view->value_read)) {
+            furthest_line = run->origin.line;
+            view->has_read = true;
+        }
+    }
+    return true;
+}
+
 const char *route_outcome_at(const struct world *world, uint32_t id, unsigned index, uint64_t *runs)
 {
     const struct route *route = route_of(world, id);

@@ -30,6 +30,18 @@ struct line_view {
  * the lines that stay.  sim/ledger/anomalies.h has the anomalies of each line. */
 uint32_t route_view(const struct world *world, ref definition, struct line_view *lines);
 
+struct process_view {
+    uint32_t waiting[RUN_WAITS_COUNT]; /* Its requests.  A wait for a row lock counts as running. */
+    /* The progress of the oldest request in a `for` loop of calls.  The total is 0 without one. */
+    uint32_t calls_done, calls_total;
+    /* What the request that is furthest into its transaction has read with its latest `select`. */
+    int64_t value_read;
+    bool has_read;
+};
+
+/* Returns false if the component cannot run routes now. */
+bool route_view_process(const struct world *world, uint32_t id, struct process_view *view);
+
 /* Returns the name of a route's outcome `index` and how many runs ended with it, or NULL after the
  * last one.  Index 0 is `ok`. */
 const char *route_outcome_at(const struct world *world, uint32_t id, unsigned index,

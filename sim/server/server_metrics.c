@@ -56,6 +56,16 @@ static bool read_memory_per_connection(struct world *world, uint32_t id, struct 
            metric_result(value, (memory.connection_heap + memory.native) / memory.connections);
 }
 
+static bool read_heap_exhausted(struct world *world, uint32_t id, struct value *value)
+{
+    return metric_result(value, component_at(world, id)->up && server_of(world, id)->heap.out != 0);
+}
+
+static bool read_oom_killed(struct world *world, uint32_t id, struct value *value)
+{
+    return metric_result(value, server_of(world, id)->oom_killed);
+}
+
 /* A server that never had a cache has no such numbers. */
 static bool has_had_cache(const struct world *world, uint32_t id)
 {
@@ -85,8 +95,8 @@ bool server_keeps_quiet(const struct world *world, uint32_t id, const struct met
     if (row->read == shorthand_read_hit_rate) /* A monitor derives rates from the counters. */
         return true;
     /* These are the lab's own measurements, which the app does not export. */
-    if (row->read == read_memory_per_connection ||
-        row->offset == offsetof(struct server, resident) ||
+    if (row->read == read_memory_per_connection || row->read == read_heap_exhausted ||
+        row->read == read_oom_killed || row->offset == offsetof(struct server, resident) ||
         row->offset == offsetof(struct server, native_bytes) ||
         row->offset == offsetof(struct server, connections_max))
         return true;
@@ -224,6 +234,12 @@ const struct metric server_metrics[] = {
     {"memory_per_connection", UNIT_SIZE, METRIC_GAUGE, 0, read_memory_per_connection,
      "Average live heap and native memory of an open connection",
      "열린 커넥션 하나가 차지하는 라이브 힙과 힙 외 메모리의 평균", .sense = SENSE_NEUTRAL},
+    {"heap_exhausted", UNIT_COUNT, METRIC_GAUGE, 0, read_heap_exhausted,
+     "1 while the process hangs after an OutOfMemoryError",
+     "OutOfMemoryError로 프로세스가 멈춰 있으면 1", .sense = SENSE_NEUTRAL},
+    {"oom_killed", UNIT_COUNT, METRIC_GAUGE, 0, read_oom_killed,
+     "1 from an OOM kill until the process starts again",
+     "OOM killer가 종료한 프로세스가 아직 다시 시작되지 않았으면 1", .sense = SENSE_NEUTRAL},
     RESTART_METRIC_ROWS,
 };
 const unsigned server_metric_count = sizeof server_metrics / sizeof *server_metrics;

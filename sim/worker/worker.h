@@ -15,6 +15,7 @@
 #include "sim/rabbitmq/amqp.h"
 #include "sim/rabbitmq/track.h"
 #include "sim/route/shorthand.h"
+#include "sim/worker/ack.h"
 #include "sim/worker/reader.h"
 
 enum worker_parameter {
@@ -55,7 +56,6 @@ enum worker_parameter {
     WORKER_KEEPALIVE = WORKER_REDIS_OPTIONS + REDIS_OPTIONS,   /* enum keepalive_option */
     WORKER_PARAMETERS = WORKER_KEEPALIVE + KEEPALIVE_OPTIONS
 };
-enum worker_ack { ACK_AFTER, ACK_BEFORE, ACK_NONE };
 enum worker_commit { COMMIT_AUTO, COMMIT_AFTER, COMMIT_BEFORE, COMMIT_BATCH };
 enum worker_reset { RESET_LATEST, RESET_EARLIEST };
 

@@ -1,6 +1,6 @@
 /*
  * Explore under the wall clock: how soon the picture moves after a changed setting, how soon the
- * table is complete, and how much memory an hour of playing takes.
+ * table is complete, and what a whole live run costs.
  */
 #include <unistd.h>
 
@@ -14,7 +14,6 @@
 /* The terminal's loop has these two periods. */
 #define FRAME_S 0.033
 #define WORK_S  0.030
-#define HOUR_S  3600
 
 struct change {
     const char *experiment, *words[2], *compared;
@@ -47,7 +46,9 @@ static void play_frame(double elapsed_s)
     update_time(&model, (uint64_t)(elapsed_s * 1e9));
     while (update_work(&model) && clock_seconds() < end_s)
         continue;
-    view_render(&model, &canvas);
+    if (model.redraw)
+        view_render(&model, &canvas);
+    model.redraw = false;
 }
 
 /* No row is cached, which is the worst case. The first frame is a whole period after the key. */
@@ -65,11 +66,11 @@ static struct timing time_setting_change(const struct change *change)
         frame_s = clock_seconds();
         play_frame(frame_s - previous_s);
         double now_s = clock_seconds() - start_s;
-        if (timing.move_s == 0 && explore->playback.has_frame)
+        if (timing.move_s == 0 && explore->player.snapshot)
             timing.move_s = now_s;
         if (timing.row_s == 0 && explore_row_has_figures(explore_get_selected_row(explore)))
             timing.row_s = now_s;
-        if (timing.table_s == 0 && !explore_has_unfinished_table_rows(&explore->rows))
+        if (timing.table_s == 0 && !explore_is_computing(explore))
             timing.table_s = now_s;
     }
     return timing;
@@ -122,19 +123,64 @@ static void report_tradeoffs_latency(const char *experiment, double goal_s)
     keep_goal(work, median(tables), "s", AT_MOST, goal_s);
 }
 
-/* The frames follow each other without a pause, so that the hour takes seconds. */
-static void report_memory_after_an_hour(const char *experiment)
+struct live_cost {
+    double played_s, busy_s, longest_frame_s, longest_key_s;
+    int late_frames; /* Those whose work was not finished in time. */
+};
+
+/* The frames follow each other without a pause, so that five minutes take seconds. */
+static void play_counted_frame(struct live_cost *cost)
 {
-    double early = 0;
-    open_changed_experiment(&(struct change){.experiment = experiment});
-    for (int frame = 0; frame < HOUR_S / FRAME_S; frame++) {
-        update_time(&model, (uint64_t)(FRAME_S * 1e9));
-        while (update_work(&model))
-            continue;
-        early = frame < 300 / FRAME_S ? measure_peak_megabytes() : early;
-    }
-    printf("%s left running: peak %.1f MB after 5 minutes, %.1f MB after an hour\n", experiment,
-           early, measure_peak_megabytes());
+    double start_s = clock_seconds();
+    play_frame(FRAME_S);
+    double took_s = clock_seconds() - start_s;
+    cost->played_s += FRAME_S;
+    cost->busy_s += took_s;
+    cost->late_frames += player_has_work(&explore_get_state(&model)->player);
+    if (took_s > cost->longest_frame_s)
+        cost->longest_frame_s = took_s;
+}
+
+static void press_counted_key(struct live_cost *cost, struct key key)
+{
+    double start_s = clock_seconds();
+    update_key(&model, &key);
+    view_render(&model, &canvas);
+    if (clock_seconds() - start_s > cost->longest_key_s)
+        cost->longest_key_s = clock_seconds() - start_s;
+}
+
+/* The run has all rows and one fault. A key waits for a frame at worst, and is then drawn. */
+static void report_live_run(const char *experiment, const char *setting, char fault)
+{
+    const struct explore *explore = explore_get_state(&model);
+    struct live_cost cost = {0};
+    char work[160];
+    open_changed_experiment(&(struct change){.experiment = experiment, .words = {setting}});
+    while (cost.played_s < 3)
+        play_counted_frame(&cost);
+    press_counted_key(&cost, (struct key){.code = KEY_CODE_DOWN});
+    press_counted_key(
+        &cost,
+        (struct key){.code = KEY_CODE_TEXT, .letter = (unsigned char)fault, .utf8 = {fault}});
+    while (explore_awaits_result(explore))
+        play_counted_frame(&cost);
+    double result_s = cost.played_s - 3, from_s = cost.played_s;
+    uint64_t from_ns = explore->player.shown_ns;
+    while (explore->player.is_playing)
+        play_counted_frame(&cost);
+    double pace = (double)(explore->player.shown_ns - from_ns) / 1e6 / (cost.played_s - from_s) /
+                  (double)explore->experiment->speed;
+    press_counted_key(&cost, (struct key){.code = KEY_CODE_RIGHT});
+    double key_ms = (cost.longest_frame_s + cost.longest_key_s) * 1e3,
+           cpu = 100 * cost.busy_s / cost.played_s;
+    printf(
+        "Live %-12s result %.1f s, pace %.0f%%, %d late frames, CPU %.1f%%, key at most %.0f ms\n",
+        experiment, result_s, 100 * pace, cost.late_frames, cpu, key_ms);
+    snprintf(work, sizeof work, "Explore's CPU: %s", experiment);
+    keep_goal(work, cpu, "%", AT_MOST, 10);
+    snprintf(work, sizeof work, "Explore draws a key: %s", experiment);
+    keep_goal(work, key_ms, "ms", AT_MOST, 50);
 }
 
 int main(void)
@@ -153,8 +199,11 @@ int main(void)
     if (!canvas_init(&canvas, 40, 120))
         return 1;
     update_size(&model, canvas.rows, canvas.columns);
-    report_memory_after_an_hour("persistence");
-    report_memory_after_an_hour("websocket");
+    report_live_run("persistence", NULL, 'p');
+    report_live_run("replication", NULL, 'p');
+    report_live_run("keep-alive", "traffic=load", 'n');
+    report_live_run("websocket", NULL, 'x');
+    report_live_run("spof", NULL, '2');
     report_tradeoffs_latency("persistence", 1);
     report_tradeoffs_latency("replication", 1);
     report_tradeoffs_latency("keep-alive", 1);

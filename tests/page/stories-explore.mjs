@@ -21,10 +21,11 @@ export default {
     const table = await output(native, ['explore', 'persistence', 'persistence=rdb', 'p@88.4s', '--compare', 'every']);
     const rows = table.split('\n').filter(line => /^[* ] \d/.test(line));
     assert.equal(rows.length, 4, table);
-    await tab.waitForState(({text}) => rows.every(row => text.includes(row)));
+    const squeeze = text => text.replace(/ +/g, ' ');
+    await tab.waitForState(({text, isRunning}) => !isRunning && rows.every(row => squeeze(text).includes(squeeze(row))));
     await tab.press('y', 'Copied');
     const link = await until(() => tab.page.evaluate(() => navigator.clipboard.readText()), () => 'nothing was copied');
-    assert.equal(link.replace(/&v=[\d.]+$/, ''), hash);
+    assert.equal(link.replace(/&v=[\d.]+$/, ''), hash.replace('&', ',@94.4s&'));
     await tab.page.goto(new URL(link, tab.page.url()).href);
     await tab.isAt(hash);
     await tab.page.evaluate(() => (location.hash = '#explore=persistence,persistence=<b>rbd'));
@@ -103,9 +104,9 @@ export default {
     await tab.press('Enter');
     await tab.isAt('#1&step=explore&stop=2');
     await tab.page.reload();
-    await tab.shows('8,520');
-    await tab.press('Enter');
-    await tab.press('Enter');
+    await tab.shows('Replay with RDB');
+    await tab.press('Enter', 'Replay with the AOF');
+    await tab.press('Enter', 'Next: Guess');
     await tab.isAt('#1&step=explore&stop=4');
     assert.equal(await countEntries(tab), entries);
     await tab.press('Enter', AT_GUESS);

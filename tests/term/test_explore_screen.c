@@ -6,7 +6,9 @@ static void the_first_tour_looks_the_same_at_each_size(void **state)
     struct vt *vt = lab_open("en", "plug", &(struct vt_options){.rows = 40, .columns = 120});
     (void)state;
     vt_wait_for(vt, "Cut the power");
-    vt_send(vt, "\r\r");
+    vt_send(vt, "\r");
+    vt_wait_for(vt, "Replay with RDB");
+    vt_send(vt, "\r\r"); /* The second one skips to the result. */
     vt_wait_for(vt, "only the 2,119 orders");
     vt_wait_for(vt, "■ 48.6 s");
     vt_golden(vt, "explore-tour-120x40.en");

@@ -106,6 +106,24 @@ static void rows_of_the_lists_are_clicked(void **state)
     click_row("c", "log in", "Acknowledge");
 }
 
+static void the_clock_follows_a_drag_before_its_release(void **state)
+{
+    (void)state;
+    struct vt *vt = lab_open_paused("en", "one-redis", NULL);
+    vt_send(vt, ":run 10s\r");
+    vt_wait_for(vt, "■ 10.0");
+    vt_send(vt, "l");
+    vt_wait_for(vt, "newest first");
+    char text[1024] = "";
+    int row = -1;
+    while (!strstr(text, "━●") && ++row < vt_rows(vt))
+        vt_row(vt, row, text, sizeof text);
+    vt_move_mouse(vt, row, 40, true);
+    vt_move_mouse(vt, row + 3, 0, true);
+    vt_wait_for(vt, "■ 0.0");
+    leave(vt);
+}
+
 static void without_the_mouse_the_terminal_keeps_it(void **state)
 {
     (void)state;
@@ -127,6 +145,7 @@ int main(void)
         cmocka_unit_test(the_buttons_lead_through_a_lesson),
         cmocka_unit_test(a_choice_is_clicked),
         cmocka_unit_test(rows_of_the_lists_are_clicked),
+        cmocka_unit_test(the_clock_follows_a_drag_before_its_release),
         cmocka_unit_test(without_the_mouse_the_terminal_keeps_it),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

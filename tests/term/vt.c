@@ -327,6 +327,13 @@ void vt_click(struct vt *vt, int row, int column)
     send_some(vt);
 }
 
+void vt_move_mouse(struct vt *vt, int row, int column, bool is_down)
+{
+    vterm_mouse_move(vt->term, row, column, VTERM_MOD_NONE);
+    vterm_mouse_button(vt->term, 1, is_down, VTERM_MOD_NONE);
+    send_some(vt);
+}
+
 void vt_wheel(struct vt *vt, int notches)
 {
     for (int i = 0; vt->mouse && i < abs(notches); i++)

@@ -47,6 +47,8 @@ void vt_paste(struct vt *vt, const char *text); /* between marks where the progr
 void vt_click(struct vt *vt, int row, int column);
 void vt_click_on(struct vt *vt, const char *text); /* waits for it; where it stands first */
 void vt_wheel(struct vt *vt, int notches);         /* down; less than 0: up */
+/* Moves the pointer, and then presses, holds or releases the left button. */
+void vt_move_mouse(struct vt *vt, int row, int column, bool is_down);
 void vt_resize(struct vt *vt, int rows, int columns);
 void vt_signal(struct vt *vt, int signal_number);
 void vt_hang_up(struct vt *vt); /* the terminal is closed; only vt_stop may follow */

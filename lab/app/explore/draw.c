@@ -1,14 +1,16 @@
-/* Lays out Explore: the caption, the picture, the timeline, the table and the buttons. */
+/* Lays out Explore: the caption, the picture, the charts, the table and the buttons. */
 #include "lab/app/explore/layout.h"
 #include "lab/app/explore/stepper/stepper.h"
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/view/page.h"
 #include "lab/app/view/picture_modes.h"
+#include "lab/tui/ui/parts.h"
 
 #define PHONE_CAPTION_ROWS 4
 #define PHONE_PICTURE_ROWS 7
 #define SMALL_PICTURE_ROWS 5
-#define USUAL_VALUES       4 /* The table has room for this many rows, so that it rarely moves. */
+#define MIN_TABLE_VALUES   3 /* These rows come before the charts. */
+#define MAX_CHART_ROWS     3
 
 /* The parts from top to bottom. */
 enum explore_part {
@@ -17,6 +19,7 @@ enum explore_part {
     EXPLORE_PICTURE,
     EXPLORE_PICTURE_GAP,
     EXPLORE_TIMELINE,
+    EXPLORE_CHARTS,
     EXPLORE_TIMELINE_GAP,
     EXPLORE_TABS,
     EXPLORE_TABLE,
@@ -28,16 +31,17 @@ enum explore_part {
 
 /* --- Layout ----------------------------------------------------------------------------------- */
 
-static int count_max_setting_values(const struct explore *explore)
+/* A tour has room for all rows of its last stop, so that nothing moves as they appear. */
+static int count_table_values(const struct explore *explore)
 {
-    int most = 1;
-    for (int i = 0; i < explore->experiment->control_count; i++) {
-        int count = 0;
-        for (int value = 0; value < explore->experiment->controls[i].value_count; value++)
-            count += !bitset_contains(explore->hidden.values[i], value);
-        most = bitset_contains(explore->hidden.controls, i) ? most : ui_max(most, count);
-    }
-    return most;
+    int count = explore_list_values(explore, (int[EXPERIMENT_VALUES]){0}), final = 0;
+    int tab = explore_is_touring(explore) ? explore->tour->stops[explore->tour->stop_count - 1].tab
+                                          : EXPERIMENT_NONE;
+    for (int i = 0; tab != EXPERIMENT_NONE && i < explore->experiment->controls[tab].value_count;
+         i++)
+        final += !bitset_contains(
+            explore->hidden.values[tab] | explore->experiment->unlisted.values[tab], i);
+    return ui_max(MIN_TABLE_VALUES, ui_max(count, final));
 }
 
 static int sum_part_heights(const int rows[EXPLORE_PARTS])
@@ -48,14 +52,17 @@ static int sum_part_heights(const int rows[EXPLORE_PARTS])
     return total;
 }
 
-/* A timeline places faults in time. Where they are only a twist, it appears with the first one. */
-static bool needs_timeline(const struct explore *explore)
+/* A tour that begins with a fault introduces the picture first. */
+static bool hides_charts(const struct explore *explore)
 {
-    const struct experiment *experiment = explore->experiment;
-    uint32_t actions = bitset_make_single(experiment->action_count) - 1;
-    return !explore_get_current_picture(explore)->has_time_axis &&
-           (experiment->strip != EXPERIMENT_NONE || explore->position.plan.fault_count ||
-            (actions & ~experiment->later.actions));
+    return explore_is_touring(explore) && explore->position.stop == 0 &&
+           !explore->position.plan.fault_count && explore->tour->stops[1].plan.fault_count;
+}
+
+static int count_charts(const struct explore *explore)
+{
+    struct live_chart charts[PLOT_CHARTS];
+    return explore_list_charts(explore, charts);
 }
 
 /* A picture with its own time axis takes the rows of the timeline. */
@@ -67,9 +74,9 @@ static int count_time_axis_rows(const struct explore *explore)
 static void set_preferred_part_heights(int rows[EXPLORE_PARTS], const struct explore *explore,
                                        const struct canvas *canvas, int caption_rows)
 {
-    bool has_timeline = needs_timeline(explore);
+    bool has_timeline = !explore->player.is_clip;
     int usual_caption = canvas->phone ? PHONE_CAPTION_ROWS : 2;
-    int values = count_max_setting_values(explore);
+    int values = count_table_values(explore);
     rows[EXPLORE_CAPTION] = ui_max(usual_caption, caption_rows);
     /* A longer caption takes its gap, so that the picture stays where it is. */
     rows[EXPLORE_CAPTION_GAP] = caption_rows <= usual_caption;
@@ -77,11 +84,12 @@ static void set_preferred_part_heights(int rows[EXPLORE_PARTS], const struct exp
         (canvas->phone ? PHONE_PICTURE_ROWS : PICTURE_MAX_ROWS) + count_time_axis_rows(explore);
     rows[EXPLORE_PICTURE_GAP] = canvas->large;
     rows[EXPLORE_TIMELINE] = 2 * has_timeline;
+    rows[EXPLORE_CHARTS] = count_charts(explore) * (canvas->large ? MAX_CHART_ROWS : 1);
     rows[EXPLORE_TIMELINE_GAP] = rows[EXPLORE_TABLE_GAP] = 1;
     rows[EXPLORE_TABS] = canvas->phone ? 1 : 2;
     rows[EXPLORE_TABLE] = 1 + values;
     if (canvas->phone)
-        rows[EXPLORE_TABLE] = 1 + TAP_ROWS * ui_min(values, USUAL_VALUES);
+        rows[EXPLORE_TABLE] = 1 + TAP_ROWS * values;
     else if (canvas->large)
         rows[EXPLORE_TABLE] = 2 + 2 * values;
     rows[EXPLORE_BUTTON] = canvas->large || canvas->phone ? TAP_ROWS : 1;
@@ -92,30 +100,37 @@ static void set_preferred_part_heights(int rows[EXPLORE_PARTS], const struct exp
 static void fit_part_heights(int rows[EXPLORE_PARTS], const struct explore *explore,
                              const struct canvas *canvas, int available)
 {
-    int values = count_max_setting_values(explore), usual = ui_min(values, USUAL_VALUES);
-    int axis = count_time_axis_rows(explore), picture = rows[EXPLORE_PICTURE];
+    int values = count_table_values(explore), charts = count_charts(explore);
+    int small_picture = SMALL_PICTURE_ROWS + count_time_axis_rows(explore);
+    bool is_padded = canvas->large || canvas->phone;
     const struct {
         enum explore_part part;
         int min;
-    } cuts[] = {
-        {EXPLORE_TABLE_GAP, !canvas->large && !canvas->phone},
-        {EXPLORE_PICTURE_GAP, 0},
-        {EXPLORE_TABLE, canvas->large || canvas->phone ? 1 + 2 * usual : 1 + values},
-        {EXPLORE_PICTURE, canvas->large || canvas->phone ? picture : SMALL_PICTURE_ROWS + axis},
-        {EXPLORE_CAPTION_GAP, 0},
-        {EXPLORE_BUTTON_GAP, 0},
-        {EXPLORE_TIMELINE_GAP, canvas->phone},
-        {EXPLORE_TABLE_GAP, 0},
-        {EXPLORE_TABLE, 1 + values},
-        {EXPLORE_PICTURE, SMALL_PICTURE_ROWS + axis},
-        {EXPLORE_TABLE, 1 + usual},
-        {EXPLORE_PICTURE, SMALL_PICTURE_ROWS - 1},
-        {EXPLORE_TABLE, 3},
-        {EXPLORE_CAPTION, 2}};
+        bool is_whole; /* The part has no use for a height in between. */
+    } cuts[] = {{EXPLORE_CHARTS, 2 * charts, true},
+                {EXPLORE_TABLE_GAP, !is_padded, false},
+                {EXPLORE_PICTURE_GAP, 0, false},
+                {EXPLORE_TABLE, 1 + canvas->large + 2 * values, true},
+                {EXPLORE_PICTURE, is_padded ? rows[EXPLORE_PICTURE] : small_picture + 2, false},
+                {EXPLORE_BUTTON_GAP, 0, false},
+                {EXPLORE_CAPTION_GAP, 0, false},
+                {EXPLORE_TABLE_GAP, 0, false},
+                {EXPLORE_PICTURE, canvas->large ? rows[EXPLORE_PICTURE] : small_picture + 1, false},
+                {EXPLORE_TABLE, 1 + values, true},
+                {EXPLORE_TIMELINE_GAP, canvas->phone, false},
+                {EXPLORE_CHARTS, charts, true},
+                {EXPLORE_TABS, 1, false},
+                {EXPLORE_PICTURE, small_picture, false},
+                {EXPLORE_TABLE, 1 + MIN_TABLE_VALUES, false},
+                {EXPLORE_CHARTS, 1, true},
+                {EXPLORE_TIMELINE_GAP, 0, false},
+                {EXPLORE_PICTURE, SMALL_PICTURE_ROWS - 1, false},
+                {EXPLORE_TABLE, 3, false},
+                {EXPLORE_CAPTION, 2, false}};
     for (size_t i = 0; i < sizeof cuts / sizeof *cuts; i++) {
         int excess = sum_part_heights(rows) - available, *part = &rows[cuts[i].part];
         if (excess > 0 && *part > cuts[i].min)
-            *part = ui_max(cuts[i].min, *part - excess);
+            *part = cuts[i].is_whole ? cuts[i].min : ui_max(cuts[i].min, *part - excess);
     }
     rows[EXPLORE_TABLE] += ui_max(0, available - sum_part_heights(rows));
 }
@@ -127,7 +142,7 @@ void explore_format_caption(struct text *to, const struct model *model, const st
                             int columns)
 {
     struct explore_caption caption;
-    explore_make_caption(&caption, explore_get_state(model), true, model->language);
+    explore_make_caption(&caption, model);
     bool breaks =
         ui_paragraph_rows(columns, caption.headline) + ui_paragraph_rows(columns, caption.detail) <=
         (canvas->phone ? PHONE_CAPTION_ROWS : 2);
@@ -139,12 +154,34 @@ void explore_format_caption(struct text *to, const struct model *model, const st
                 caption.detail);
 }
 
+/* The picture's own targets, such as a handshake, come first. */
+static void mark_component_target(const struct stage *stage, struct canvas *canvas,
+                                  const struct ui_part *part)
+{
+    const struct part *component =
+        part->box.component ? look_part(stage->looks[0], part->box.component) : NULL;
+    if (!component || !explore_has_component_menu(explore_get_state(stage->model), component->id))
+        return;
+    for (int row = part->area.row; row < part->area.row + part->area.rows; row++)
+        for (int column = part->area.column; column < part->area.column + part->area.columns;
+             column++)
+            if (canvas_spot_at(canvas, row, column).kind != SPOT_ITEM)
+                canvas_spot(
+                    canvas, row, column, 1, 1,
+                    (struct spot){SPOT_ITEM, EXPLORE_FIRST_COMPONENT + (int32_t)component->id});
+}
+
 static void draw_stage_picture_in_area(struct stage *stage, struct canvas *canvas, struct rect area)
 {
     struct canvas part;
     if (!ui_part_begin(&part, canvas, area))
         return;
+    struct ui_parts parts = {.keeps_legends = true};
+    part.parts = &parts;
+    part.origin_row = part.origin_column = 0;
     picture_draw_stage(stage, &part);
+    for (int i = parts.count; i-- > 0;)
+        mark_component_target(stage, &part, &parts.list[i]);
     ui_part_end(&part, canvas, area);
 }
 
@@ -207,6 +244,8 @@ void explore_draw(const struct model *model, struct canvas *canvas, struct rect 
         draw_stage_picture_in_area(&stage, canvas, areas[EXPLORE_PICTURE]);
     if (rows[EXPLORE_TIMELINE])
         explore_draw_timeline(model, canvas, areas[EXPLORE_TIMELINE], &columns);
+    if (!hides_charts(explore))
+        explore_draw_charts(model, canvas, areas[EXPLORE_CHARTS], &columns);
     if (explore->position.tab != EXPERIMENT_NONE) {
         explore_draw_table(model, canvas, areas[EXPLORE_TABLE], &columns);
         explore_draw_tabs(model, canvas, areas[EXPLORE_TABS]);

@@ -8,11 +8,18 @@
 #define MARK_COLUMNS      3 /* " ● " */
 #define FIGURE_COLUMNS    7 /* A column is at least so wide, so that it stays as figures arrive. */
 #define MIN_SCALE_COLUMNS 12
+#define MIN_AXIS_COLUMNS  18
+#define MAX_LABEL_COLUMNS 28 /* Beside a timeline, a longer label is shortened. */
+/* The charts have their labels to the left of the axis, and their figures to its right. */
+#define CHART_LABEL_COLUMNS  16
+#define CHART_FIGURE_COLUMNS 22
+#define PHONE_SIDE_COLUMNS   12
 
 struct table_line {
     int value;
     const struct explore_row *row; /* NULL if there is no run, or its result is withheld. */
     char label[EXPLORE_LABEL_BYTES];
+    struct status_series strip;
 };
 
 struct table_view {
@@ -23,7 +30,9 @@ struct table_view {
     int line_count, selected, result_count;
     int measures[EXPERIMENT_MEASURES], ends[EXPERIMENT_MEASURES], measure_count;
     int label_end;
-    bool has_strips;
+    bool has_strips, is_large;
+    bool has_fault; /* The `before` columns have stopped changing. */
+    struct live_chart strip;
     int64_t max; /* The top of the scale that all rows share. */
 };
 
@@ -31,55 +40,97 @@ struct table_view {
 
 static int get_column_gap(const struct canvas *canvas)
 {
-    return canvas->large ? 4 : 2;
+    return canvas->large ? 3 : 2;
 }
 
-/* Strips take what the widest setting leaves, so that the timeline stays when the tab changes. */
+/* A small screen has room only for a star, which the corner of the table explains. */
+static void append_column_heading(struct text *to, const struct experiment *experiment, int measure,
+                                  bool has_fault, bool is_large, enum language language)
+{
+    text_add(to, experiment->measures[measure].label.in[language]);
+    if (has_fault && experiment->probes[experiment->measures[measure].probe].before)
+        text_add(to, is_large ? tr(language, " (before)", "(장애 전)") : "*");
+}
+
+static int measure_heading_column(const struct experiment *experiment, int measure, bool is_large,
+                                  enum language language)
+{
+    char heading[EXPLORE_LABEL_BYTES] = "";
+    append_column_heading(&TEXT(heading), experiment, measure, true, is_large, language);
+    return ui_max(FIGURE_COLUMNS, ui_width(heading));
+}
+
+static int measure_label_column(const struct explore *explore, int tab, enum language language)
+{
+    int width = 0;
+    for (int value = 0; value < explore->experiment->controls[tab].value_count; value++) {
+        char label[EXPLORE_LABEL_BYTES] = "";
+        explore_append_value_label(&TEXT(label), explore->experiment, &explore->position.plan, tab,
+                                   value, language);
+        if (value == explore->position.plan.values[tab] ||
+            !bitset_contains(explore->experiment->unlisted.values[tab], value))
+            width = ui_max(width, ui_width(label));
+    }
+    return width;
+}
+
+static void widen_columns_for_charts(struct explore_columns *columns, const struct model *model,
+                                     const struct canvas *canvas, struct rect body)
+{
+    struct live_chart charts[PLOT_CHARTS];
+    int labels = ui_max(columns->scale - body.column, CHART_LABEL_COLUMNS);
+    int short_labels = PHONE_SIDE_COLUMNS - 1;
+    for (int i = explore_list_charts(explore_get_state(model), charts); i-- > 0;) {
+        labels = ui_max(labels, ui_width(charts[i].label.in[model->language]) + 1 + canvas->large);
+        short_labels =
+            ui_max(short_labels, ui_width(charts[i].short_label.in[model->language]) + 1);
+    }
+    columns->scale = body.column + (canvas->large ? labels : ui_min(labels, MAX_LABEL_COLUMNS));
+    columns->end = ui_min(columns->end, body.column + body.columns - CHART_FIGURE_COLUMNS);
+    columns->end = ui_max(columns->end, columns->scale + MIN_AXIS_COLUMNS);
+    if (canvas->phone) {
+        columns->scale = body.column + ui_min(short_labels, CHART_LABEL_COLUMNS);
+        columns->end = body.column + body.columns - PHONE_SIDE_COLUMNS - 1;
+    }
+    columns->end = ui_min(columns->end, columns->scale + STATUS_POINTS_MAX);
+}
+
+/* The columns depend only on the headings, so that the axis stays still while the figures change.
+ */
 struct explore_columns explore_lay_out_columns(const struct model *model,
                                                const struct canvas *canvas, struct rect body)
 {
     const struct explore *explore = explore_get_state(model);
-    const struct experiment *experiment = explore->experiment;
-    int labels = canvas->large ? 8 : 6, figures = 0, gap = get_column_gap(canvas);
-    bool has_strips = canvas->large && experiment->strip != EXPERIMENT_NONE;
-    for (int tab = 0; tab < experiment->control_count; tab++) {
-        int measures[EXPERIMENT_MEASURES], width = 0;
-        if (bitset_contains(explore->hidden.controls, tab) ||
-            (!has_strips && tab != explore->position.tab))
-            continue;
-        for (int value = 0; value < experiment->controls[tab].value_count; value++) {
-            char label[EXPLORE_LABEL_BYTES] = "";
-            explore_append_value_label(&TEXT(label), experiment, &explore->position.plan, tab,
-                                       value, model->language);
-            labels = ui_max(labels, ui_width(label));
-        }
-        for (int i = explore_list_visible_metrics(explore, tab, measures); i-- > 0;)
-            width +=
-                gap + ui_max(FIGURE_COLUMNS,
-                             ui_width(experiment->measures[measures[i]].label.in[model->language]));
-        figures = ui_max(figures, width);
-    }
+    int tab = ui_max(explore->position.tab, 0), measures[EXPERIMENT_MEASURES];
     struct explore_columns columns = {.label = body.column + MARK_COLUMNS,
                                       .figures_end = body.column + body.columns - 1};
-    columns.scale = columns.label + labels + 2;
-    columns.end = columns.figures_end - figures;
-    if (canvas->phone || columns.end - columns.scale < MIN_SCALE_COLUMNS)
+    columns.scale = columns.label + ui_max(6, measure_label_column(explore, tab, model->language)) +
+                    1 + canvas->large;
+    columns.end = columns.figures_end;
+    for (int i = explore_list_visible_metrics(explore, tab, measures); i-- > 0;)
+        columns.end -=
+            get_column_gap(canvas) + measure_heading_column(explore->experiment, measures[i],
+                                                            canvas->large, model->language);
+    if (!explore->player.is_clip) {
+        widen_columns_for_charts(&columns, model, canvas, body);
+        columns.axis = live_axis_make(&explore->player, columns.end - columns.scale);
+    } else if (canvas->phone || columns.end - columns.scale < MIN_SCALE_COLUMNS) {
         columns.end = columns.scale;
-    columns.has_strips = has_strips && columns.end > columns.scale;
+    }
     return columns;
 }
 
 static int measure_figure_column(const struct table_view *view, int measure)
 {
     const struct experiment *experiment = view->explore->experiment;
-    int width = ui_width(experiment->measures[measure].label.in[view->language]);
+    int width = measure_heading_column(experiment, measure, view->is_large, view->language);
     for (int i = 0; i < view->line_count; i++) {
         char figure[EXPLORE_LABEL_BYTES] = "";
         explore_append_measure(&TEXT(figure), experiment, view->lines[i].row,
                                &experiment->measures[measure], view->language);
         width = ui_max(width, ui_width(figure));
     }
-    return ui_max(width, FIGURE_COLUMNS);
+    return width;
 }
 
 /* A narrow table leaves out its last columns before it shortens a label. */
@@ -89,6 +140,9 @@ static void lay_out_figure_columns(struct table_view *view, const struct canvas 
     for (int i = 0; i < view->line_count; i++)
         labels = ui_max(labels, ui_width(view->lines[i].label));
     int room = view->columns->figures_end - view->columns->label - labels;
+    if (view->has_strips &&
+        !canvas->phone) /* A wide figure may cover the last columns of the axis. */
+        room = view->columns->figures_end - view->columns->end + gap + 1;
     for (int i = 0; i < view->measure_count; i++) {
         widths[i] = measure_figure_column(view, view->measures[i]);
         total += gap + widths[i];
@@ -113,76 +167,88 @@ static int64_t get_row_bar_value(const struct table_view *view, const struct exp
                : 0;
 }
 
+/* Returns the top of the scale that the line needs. */
+static int64_t take_line_strip(const struct table_view *view, struct table_line *line)
+{
+    struct experiment_plan plan = view->explore->position.plan;
+    if (!explore_row_has_figures(line->row))
+        return 0;
+    plan.values[view->explore->position.tab] = (uint8_t)line->value;
+    live_chart_take_series(&line->strip, &view->strip,
+                           player_find_row(&view->explore->player, &plan), &view->columns->axis);
+    return line->strip.series.max;
+}
+
 static void build_table_view(struct table_view *view, const struct model *model,
                              const struct canvas *canvas, const struct explore_columns *columns)
 {
     const struct explore *explore = explore_get_state(model);
     const struct explore_position *position = &explore->position;
     int values[EXPERIMENT_VALUES];
-    /* In a tour, the learner sees the fault in the picture before its result is in the table. */
-    bool is_early = explore_get_tour_stop(explore) && position->plan.fault_count &&
-                    !explore->plays_on && !playback_has_reached_last_fault(&explore->playback);
     *view = (struct table_view){.explore = explore,
                                 .language = model->language,
                                 .columns = columns,
                                 .line_count = explore_list_values(explore, values),
-                                .has_strips = columns->has_strips};
+                                .is_large = canvas->large,
+                                .has_fault = explore->player.rows[0]->shown.plan.fault_count > 0};
+    view->has_strips = columns->axis.count && live_chart_choose(&view->strip, explore, PLOT_STRIP);
     view->measure_count = explore_list_visible_metrics(explore, position->tab, view->measures);
     for (int i = 0; i < view->line_count; i++) {
         struct table_line *line = &view->lines[i];
         bool is_selected = values[i] == position->plan.values[position->tab];
         line->value = values[i];
-        if (!explore_is_result_hidden_by_tour(explore, values[i]) && !(is_selected && is_early))
+        if (!explore_is_result_hidden_by_tour(explore, values[i]))
             line->row = explore_find_table_row_for_value(explore, values[i]);
         explore_append_value_label(&TEXT(line->label), explore->experiment, &position->plan,
                                    position->tab, values[i], model->language);
         view->selected = is_selected ? i : view->selected;
         view->result_count += explore_row_has_figures(line->row);
-        int64_t top = view->has_strips ? 0 : get_row_bar_value(view, line->row);
-        for (int k = 0;
-             view->has_strips && explore_row_has_figures(line->row) && k < line->row->sample_count;
-             k++)
-            top = line->row->samples[k] > top ? line->row->samples[k] : top;
+        int64_t top =
+            view->has_strips ? take_line_strip(view, line) : get_row_bar_value(view, line->row);
         view->max = top > view->max ? top : view->max;
     }
     lay_out_figure_columns(view, canvas);
 }
 
-static void draw_row_sparkline(const struct table_view *view, struct canvas *canvas, int screen_row,
-                               const struct explore_row *row)
+/* A repair that a row does not need is no news. */
+static int find_latest_skipped_fault(const struct explore_row *row)
 {
-    static const char *const levels[] = {"▁", "▂", "▃", "▄", "▅", "▆", "▇"};
-    const struct experiment *experiment = view->explore->experiment;
-    const int count = view->columns->end - view->columns->scale, top_level = 6;
-    bool more_is_better =
-        metric_name_of(experiment->probes[experiment->strip].metric).sense == SENSE_BENEFIT;
-    uint64_t end_ns = explore_get_timeline_end_ns(view->explore);
-    for (int column = 0, first, end; column < count; column++) {
-        explore_find_column_samples(row, end_ns, column, count, &first, &end);
-        if (first >= end)
-            break;
-        int64_t worst = row->samples[first];
-        bool destroyed = false;
-        for (int i = first; i < end; i++) {
-            /* A red column shows only what was destroyed. */
-            if (row->destroyed[i] != destroyed ? row->destroyed[i]
-                                               : (row->samples[i] < worst) == more_is_better)
-                worst = row->samples[i];
-            destroyed |= row->destroyed[i];
-        }
-        int level = worst > 0 ? (int)((double)worst / (double)view->max * top_level + 0.5) : 0;
-        ui_text(canvas, screen_row, view->columns->scale + column, 0,
-                destroyed   ? STYLE_BAD
-                : worst > 0 ? STYLE_FLOW_SOFT
-                            : STYLE_LINE,
-                levels[level]);
-    }
+    for (int i = explore_row_has_figures(row) ? row->plan.fault_count : 0; i-- > 0;)
+        if (bitset_contains(row->result.skipped, i) &&
+            row->plan.faults[i].action != EXPERIMENT_REPAIR)
+            return i;
+    return EXPERIMENT_NONE;
+}
+
+static void draw_row_strip(const struct table_view *view, struct canvas *canvas, int screen_row,
+                           const struct table_line *line)
+{
+    const struct explore_columns *columns = view->columns;
+    const char *skipped = tr(view->language, "skipped", "건너뜀");
+    int count =
+        (canvas->phone ? columns->end
+                       : ui_min(columns->end, view->label_end + get_column_gap(canvas) - 1)) -
+        columns->scale;
+    int fault = find_latest_skipped_fault(line->row);
+    struct ui_series series = line->strip.series;
+    series.max = view->max;
+    series.count = ui_min(series.count, count);
+    ui_area_chart(canvas, (struct rect){screen_row, columns->scale, 1, columns->axis.count},
+                  &series);
+    int column = fault == EXPERIMENT_NONE
+                     ? -1
+                     : live_axis_find_column(&columns->axis, line->row->plan.faults[fault].time_ns);
+    if (column >= 0 && count >= ui_width(skipped))
+        ui_text(canvas, screen_row, columns->scale + ui_min(column, count - ui_width(skipped)), 0,
+                STYLE_WARN, skipped);
 }
 
 static bool is_figure_red(const struct table_view *view, const struct explore_row *row, int index)
 {
-    int condition = view->explore->experiment->measures[view->measures[index]].red;
-    return experiment_result_meets_condition(&row->result, condition);
+    const struct experiment_measure *measure =
+        &view->explore->experiment->measures[view->measures[index]];
+    return experiment_result_meets_condition(&row->result, measure->red) ||
+           experiment_result_is_still_down(&row->result, measure->probe);
 }
 
 static void draw_row_bar(const struct table_view *view, struct canvas *canvas, int screen_row,
@@ -201,49 +267,47 @@ static void draw_row_bar(const struct table_view *view, struct canvas *canvas, i
 
 /* A row without figures says why it has none. */
 static void draw_row_state(const struct table_view *view, struct canvas *canvas, int screen_row,
-                           const struct table_line *line, int label_end)
+                           const struct table_line *line)
 {
     const struct explore_row *row = line->row;
-    char progress[32] = "";
-    /* A bare percentage would read as the column's figure. */
-    if (row && row->state == EXPLORE_ROW_RUNNING)
-        text_printf(&TEXT(progress), tr(view->language, "running %u%%", "실행 중 %u%%"),
-                    (unsigned)(row->now_ns / (row->end_ns / 100)));
-    int end = view->columns->figures_end;
     if (explore_is_result_hidden_by_tour(view->explore, line->value))
         ui_right(canvas, screen_row, view->ends[0], STYLE_TEXT, UI_HIDDEN);
     else if (row && row->state == EXPLORE_ROW_DONE)
         ui_right(canvas, screen_row, view->ends[0], STYLE_BAD, tr(view->language, "error", "오류"));
     else if (row)
-        ui_right(canvas, screen_row, end, STYLE_MUTED,
-                 progress[0] && ui_width(progress) <= end - label_end - 1 ? progress : "...");
+        ui_right(canvas, screen_row, view->ends[0], STYLE_MUTED, "...");
 }
 
 static void draw_value_row(const struct table_view *view, struct canvas *canvas, int screen_row,
-                           int index)
+                           int index, int pitch)
 {
     const struct experiment *experiment = view->explore->experiment;
     const struct explore_columns *columns = view->columns;
     const struct table_line *line = &view->lines[index];
-    bool is_selected = index == view->selected, has_scale = columns->end > columns->scale;
+    bool is_selected = index == view->selected,
+         has_scale = !canvas->phone && columns->end > columns->scale;
     char skipped[EXPLORE_TEXT_BYTES] = "";
     explore_append_skipped_faults(&TEXT(skipped), experiment, line->row, view->language);
     ui_text(canvas, screen_row, columns->label - 2, 0, is_selected ? STYLE_YOU : STYLE_MUTED,
             is_selected ? "●" : "○");
-    int column = ui_text_ellipsis(canvas, screen_row, columns->label, view->label_end + 1,
+    int column = ui_text_ellipsis(canvas, screen_row, columns->label,
+                                  has_scale ? ui_min(columns->scale - 1, view->label_end + 1)
+                                            : view->label_end + 1,
                                   is_selected ? STYLE_STRONG : STYLE_TEXT, line->label);
     if (!view->measure_count)
         return;
     if (!explore_row_has_figures(line->row)) {
-        draw_row_state(view, canvas, screen_row, line, column);
+        draw_row_state(view, canvas, screen_row, line);
         return;
     }
-    if (skipped[0] && has_scale)
+    /* A phone has no room for the strip beside the label, so it goes below. */
+    if (view->has_strips && (has_scale || pitch > 1))
+        draw_row_strip(view, canvas, screen_row + canvas->phone, line);
+    else if (skipped[0] && has_scale)
         ui_text_ellipsis(canvas, screen_row, columns->scale, view->label_end, STYLE_WARN, skipped);
-    else if (skipped[0])
-        ui_text(canvas, screen_row, column, 0, STYLE_WARN, "*");
-    else if (view->has_strips)
-        draw_row_sparkline(view, canvas, screen_row, line->row);
+    else if (find_latest_skipped_fault(line->row) != EXPERIMENT_NONE)
+        ui_text(canvas, screen_row, column + 1, 0, STYLE_WARN,
+                UI_FIT(view->label_end - column, tr(view->language, "skipped", "건너뜀"), "!"));
     /* A single bar would always be full. */
     else if (has_scale && view->label_end >= columns->end - 1 && view->result_count > 1)
         draw_row_bar(view, canvas, screen_row, line->row);
@@ -265,23 +329,26 @@ static void draw_column_headings(const struct table_view *view, struct canvas *c
     const struct experiment *experiment = view->explore->experiment;
     const struct explore_columns *columns = view->columns;
     bool has_star = false;
-    for (int i = 0; i < view->line_count && columns->end == columns->scale; i++)
-        has_star |=
-            explore_row_has_figures(view->lines[i].row) && view->lines[i].row->result.skipped;
+    int column = area.column, end = canvas->phone ? view->label_end : columns->scale - 1;
+    for (int i = 0; i < view->measure_count; i++) {
+        char heading[EXPLORE_LABEL_BYTES] = "";
+        append_column_heading(&TEXT(heading), experiment, view->measures[i], view->has_fault,
+                              view->is_large, view->language);
+        ui_right(canvas, area.row, view->ends[i], STYLE_MUTED, heading);
+        has_star |= view->has_fault && !view->is_large &&
+                    experiment->probes[experiment->measures[view->measures[i]].probe].before;
+    }
     if (above || below)
-        ui_printf(canvas, area.row, columns->label - 2, 0, STYLE_MUTED, "%s%s %d/%d",
-                  above ? "↑" : "", below ? "↓" : "", view->selected + 1, view->line_count);
-    else if (has_star)
-        ui_text(canvas, area.row, area.column, 0, STYLE_WARN,
-                UI_FIT(view->label_end - area.column,
-                       tr(view->language, "* fault skipped", "* 장애 건너뜀"),
-                       tr(view->language, "* skipped", "* 건너뜀")));
-    if (view->has_strips)
-        ui_text_ellipsis(canvas, area.row, columns->scale, columns->end, STYLE_MUTED,
-                         experiment->strip_label.in[view->language]);
-    for (int i = 0; i < view->measure_count; i++)
-        ui_right(canvas, area.row, view->ends[i], STYLE_MUTED,
-                 experiment->measures[view->measures[i]].label.in[view->language]);
+        column =
+            1 + ui_printf(canvas, area.row, columns->label - 2, 0, STYLE_MUTED, "%s%s %d/%d",
+                          above ? "↑" : "", below ? "↓" : "", view->selected + 1, view->line_count);
+    if (has_star)
+        ui_text(canvas, area.row, column, 0, STYLE_MUTED,
+                UI_FIT(end - column, tr(view->language, "*before fault", "*장애 전 값"),
+                       tr(view->language, "*before", "*장애 전")));
+    if (view->has_strips && !canvas->phone)
+        ui_text_ellipsis(canvas, area.row, columns->scale, view->label_end + 1, STYLE_MUTED,
+                         view->strip.label.in[view->language]);
 }
 
 void explore_draw_table(const struct model *model, struct canvas *canvas, struct rect area,
@@ -295,15 +362,16 @@ void explore_draw_table(const struct model *model, struct canvas *canvas, struct
     int visible = ui_min(view.line_count, room);
     int first = ui_max(0, ui_min(view.selected - visible / 2, view.line_count - visible));
     /* Padding needs a free row on each side, which the last row may lack at a pitch of 2. */
-    int top = area.row + 1 + (pitch > 1), end = area.row + area.rows;
+    bool is_stacked = canvas->phone && view.has_strips && pitch > 1;
+    int top = area.row + 1 + (pitch > 1 && !is_stacked), end = area.row + area.rows;
     draw_column_headings(&view, canvas, area, first, view.line_count - visible - first);
     for (int i = 0; i < visible; i++) {
-        struct rect slab = {top + i * pitch, area.column, 1, area.columns};
+        struct rect slab = {top + i * pitch, area.column, 1 + is_stacked, area.columns};
         if (first + i == view.selected)
-            ui_slab(canvas, slab, STYLE_SURFACE, pitch > 1 && slab.row + 1 < end);
+            ui_slab(canvas, slab, STYLE_SURFACE, pitch > 1 && !is_stacked && slab.row + 1 < end);
         else if (pitch == TAP_ROWS)
-            ui_slab(canvas, slab, STYLE_BAND, true);
-        draw_value_row(&view, canvas, slab.row, first + i);
+            ui_slab(canvas, slab, STYLE_BAND, !is_stacked);
+        draw_value_row(&view, canvas, slab.row, first + i, pitch);
     }
     /* The padding of the selected row would erase the targets of its neighbors. */
     for (int i = 0; i < visible; i++)

@@ -116,29 +116,32 @@ void explore_draw_tabs(const struct model *model, struct canvas *canvas, struct 
         else
             first++;
     }
-    ui_rule(canvas, area.row + 1, area.column, area.columns);
+    if (area.rows > 1)
+        ui_rule(canvas, area.row + 1, area.column, area.columns);
     if (first > 0) {
         column = 1 + ui_text(canvas, area.row, column, 0, STYLE_YOU | STYLE_BOLD, "‹");
-        canvas_spot(canvas, area.row, area.column, 2, 2, get_tab_arrow_click_target(model, -1));
+        canvas_spot(canvas, area.row, area.column, area.rows, 2,
+                    get_tab_arrow_click_target(model, -1));
     }
     for (int i = first; i < end; i++) {
         int start = column;
         column = ui_text_ellipsis(canvas, area.row, start, right, STYLE_TEXT, tabs.texts[i]);
-        if (i == tabs.selected)
+        if (i == tabs.selected && area.rows > 1)
             ui_repeat(canvas, area.row + 1, start, column - start, STYLE_YOU, "━");
-        canvas_spot(canvas, area.row, start, 2, column - start,
+        canvas_spot(canvas, area.row, start, area.rows, column - start,
                     (struct spot){SPOT_ITEM, EXPLORE_FIRST_TAB + tabs.controls[i]});
         column += tabs.gap;
     }
     if (end < tabs.count) {
         ui_right(canvas, area.row, right, STYLE_YOU | STYLE_BOLD, "›");
-        canvas_spot(canvas, area.row, right - 2, 2, 2, get_tab_arrow_click_target(model, 1));
+        canvas_spot(canvas, area.row, right - 2, area.rows, 2,
+                    get_tab_arrow_click_target(model, 1));
         column = right;
     }
     const char *real = get_config_syntax_of_selected_value(explore_get_state(model));
     if (real && ui_width(real) < right - column) {
         ui_right(canvas, area.row, right - 1, STYLE_CODE, real);
-    } else if (real && ui_width(real) + 3 <= area.columns) {
+    } else if (real && area.rows > 1 && ui_width(real) + 3 <= area.columns) {
         /* A long spelling interrupts the rule instead, and the selected tab keeps its color. */
         ui_printf(canvas, area.row + 1, right - ui_width(real) - 2, 0, STYLE_CODE, " %s ", real);
     }

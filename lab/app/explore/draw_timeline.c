@@ -1,157 +1,210 @@
-/* Draws the timeline: the playhead, what was destroyed, and the markers of faults and events. */
+/* Draws the timeline with its markers, and the charts that share its axis. */
 #include "lab/app/explore/layout.h"
-#include "lab/tui/ui/chart.h"
 
-#define MAX_MARKERS   (EXPERIMENT_FAULTS + NEWS_KEPT)
-#define CLOCK_COLUMNS 10
+#define MAX_SNAPSHOT_MARKERS 3
+#define FIGURE_GAP           2
 
-struct timeline_marker {
-    int column;
-    enum style style;
-    const char *label; /* NULL if an earlier marker of its kind has it. */
-    bool repeats;      /* Later markers follow closely, so the label goes before it. */
+struct timeline_markers {
+    struct ui_marker items[UI_MAX_MARKERS];
+    char labels[UI_MAX_MARKERS][EXPLORE_LABEL_BYTES];
+    int count;
 };
 
-struct timeline_scale {
-    int first, count;
-    uint64_t end_ns;
-};
+/* --- Markers ---------------------------------------------------------------------------------- */
 
-static int find_time_column(const struct timeline_scale *scale, uint64_t time_ns)
+/* A marker's `at` is its column. Returns false if that is out of view or taken. */
+static bool add_timeline_marker(struct timeline_markers *markers, int column, enum style style,
+                                const char *label)
 {
-    uint64_t offset = time_ns * (uint64_t)scale->count / scale->end_ns;
-    return scale->first + ui_min((int)offset, scale->count - 1);
+    for (int i = 0; i < markers->count; i++)
+        if (markers->items[i].at == column && style == STYLE_GOOD)
+            return false;
+    if (column < 0 || markers->count == UI_MAX_MARKERS)
+        return false;
+    text_printf(&TEXT_CLEARED(markers->labels[markers->count]), UI_TEXT("%s"), label);
+    markers->items[markers->count] =
+        (struct ui_marker){.at = column, .label = markers->labels[markers->count], .style = style};
+    markers->count++;
+    return true;
 }
 
-void explore_find_column_samples(const struct explore_row *row, uint64_t end_ns, int column,
-                                 int count, int *first, int *end)
+static void add_fault_markers(struct timeline_markers *markers, const struct explore *explore,
+                              const struct live_axis *axis, enum language language)
 {
-    uint64_t column_ns = end_ns / (uint64_t)count;
-    *first = ui_min((int)((uint64_t)column * column_ns / row->sample_ns), row->sample_count);
-    *end = (int)((uint64_t)(column + 1) * column_ns / row->sample_ns);
-    *end = ui_min(ui_max(*end, *first + 1), row->sample_count);
-}
-
-static bool was_system_down_at(const struct status_history *history, uint64_t time_ns)
-{
-    uint32_t count = status_history_until(history, time_ns);
-    return count && (history->samples[count - 1].response == STATUS_NO_RESPONSE ||
-                     history->samples[count - 1].response == STATUS_ONLY_ERRORS);
-}
-
-/* The track is red where the selected row's strip is. Downtime is red too, or grey if red already
- * means lost writes. */
-static enum style get_column_style(const struct explore *explore, const struct look *look,
-                                   const struct timeline_scale *scale, int column)
-{
-    const struct explore_row *row = explore_get_selected_row(explore);
-    const struct experiment_plan *plan = &explore->playback.plan;
-    const struct status_history *history = &look->tracks.status;
-    uint64_t time_ns = scale->end_ns / (uint64_t)scale->count * (uint64_t)(column + 1);
-    int first = 0, end = 0;
-    if (explore_row_has_figures(row) && playback_has_reached_last_fault(&explore->playback))
-        explore_find_column_samples(row, scale->end_ns, column, scale->count, &first, &end);
-    for (int i = first; i < end; i++)
-        if (row->destroyed[i])
-            return STYLE_BAD;
-    /* A status covers the second before it, so an outage shows in it only a second later. */
-    if (!plan->fault_count || time_ns <= plan->faults[0].time_ns ||
-        !(was_system_down_at(history, time_ns) || was_system_down_at(history, time_ns + SECOND_NS)))
-        return STYLE_FLOW;
-    return explore_sparkline_shows_writes_at_risk(explore->experiment) ? STYLE_MUTED : STYLE_BAD;
-}
-
-/* The faults come first, because their labels matter more. */
-static int list_timeline_markers(struct timeline_marker markers[MAX_MARKERS],
-                                 const struct model *model, const struct trial_snapshot *snapshot,
-                                 const struct timeline_scale *scale)
-{
-    const struct explore *explore = explore_get_state(model);
-    const struct experiment_plan *plan = &explore->position.plan;
+    const struct explore_row *row = &explore->player.rows[0]->shown;
     const struct experiment_action *actions = explore->experiment->actions;
-    const char *labels[] = {tr(model->language, "Snapshot", "스냅샷"),
-                            tr(model->language, "Failover", "페일오버")};
-    int count = 0;
-    uint32_t skipped = explore_get_skipped_faults(explore);
-    for (int i = plan->fault_count; i-- > 0;)
-        if (!bitset_contains(skipped, i))
-            markers[count++] = (struct timeline_marker){
-                find_time_column(scale, plan->faults[i].time_ns),
-                actions[plan->faults[i].action].is_harmful ? STYLE_BAD : STYLE_YOU,
-                actions[plan->faults[i].action].label.in[model->language], false};
-    for (uint32_t i = 0; snapshot && i < snapshot->news_count; i++) {
-        const struct news *news = &snapshot->news[i];
-        int kind = news->what == TRACE_FAILOVER_END;
-        /* A replica's first sync also takes a snapshot, which protects nothing. */
-        if ((!kind && news->what != TRACE_SNAPSHOTTED) || news->time_ns < SECOND_NS / 2)
+    for (int i = row->plan.fault_count; i-- > 0;) {
+        const struct experiment_fault *fault = &row->plan.faults[i];
+        char label[EXPLORE_LABEL_BYTES] = "";
+        if (bitset_contains(row->result.skipped, i))
             continue;
-        markers[count++] = (struct timeline_marker){find_time_column(scale, news->time_ns),
-                                                    STYLE_GOOD, labels[kind], !kind};
-        labels[kind] = NULL;
+        operation_append_label(&TEXT(label), explore->experiment, &row->plan,
+                               row->result.operations[i], language);
+        if (add_timeline_marker(markers, live_axis_find_column(axis, fault->time_ns),
+                                actions[fault->action].is_harmful ? STYLE_BAD : STYLE_YOU, label) &&
+            fault->action == EXPERIMENT_REPAIR)
+            markers->items[markers->count - 1].short_label =
+                actions[EXPERIMENT_REPAIR].label.in[language];
+    }
+}
+
+/* A replica's sync also takes a snapshot, so snapshots are marked only beside writes at risk. */
+static void add_event_markers(struct timeline_markers *markers, const struct explore *explore,
+                              const struct live_axis *axis, enum language language)
+{
+    const struct trial_snapshot *snapshot = explore->player.snapshot;
+    struct live_chart strip;
+    bool marks_snapshots =
+        live_chart_choose(&strip, explore, PLOT_STRIP) && (strip.metric_flags & METRIC_AT_RISK);
+    int snapshots = 0;
+    for (uint32_t i = snapshot->news_count; i-- > 0;) {
+        const struct news *news = &snapshot->news[i];
+        int column = live_axis_find_column(axis, news->time_ns);
+        if (news->what == TRACE_FAILOVER_END ||
+            (news->what == TRACE_ADDRESS_TAKEN && news->time_ns > SECOND_NS))
+            add_timeline_marker(markers, column, STYLE_GOOD, tr(language, "Failover", "페일오버"));
+        else if (news->what == TRACE_OOM_KILL || news->what == TRACE_HEAP_FULL)
+            add_timeline_marker(markers, column, STYLE_BAD,
+                                tr(language, "Out of memory", "메모리 부족"));
+        else if (news->what == TRACE_SNAPSHOTTED && marks_snapshots &&
+                 snapshots < MAX_SNAPSHOT_MARKERS)
+            snapshots += add_timeline_marker(markers, column, STYLE_GOOD,
+                                             snapshots ? "" : tr(language, "Snapshot", "스냅샷"));
+    }
+}
+
+/* --- The timeline ----------------------------------------------------------------------------- */
+
+/* The spans count in columns. */
+static int list_outage_spans(struct ui_span spans[STATUS_POINTS_MAX], const struct live_row *row,
+                             const struct live_axis *axis)
+{
+    int count = 0;
+    for (uint32_t i = 1; i <= row->shown_sample_count && count < STATUS_POINTS_MAX; i++) {
+        const struct live_sample *sample = live_row_get_sample(row, i);
+        int first = ui_max(0, live_axis_find_column(axis, i * LOOK_SAMPLE_NS));
+        int end = live_axis_find_column(axis, sample->time_ns - 1) + 1;
+        if (end <= 0 || !sample->is_down)
+            continue;
+        if (count && spans[count - 1].end_ns >= (uint64_t)first)
+            spans[count - 1].end_ns = (uint64_t)end;
+        else
+            spans[count++] = (struct ui_span){(uint64_t)first, (uint64_t)end, STYLE_BAD};
     }
     return count;
 }
 
-static bool are_cells_blank(const struct canvas *canvas, int row, int first, int end)
+static void mark_time_targets(struct canvas *canvas, int row, int rows,
+                              const struct explore_columns *columns)
 {
-    for (int column = ui_max(first, 0); column < ui_min(end, canvas->columns); column++)
-        if (canvas->cells[row * canvas->columns + column].bytes[0] != ' ')
-            return false;
-    return true;
+    const struct live_axis *axis = &columns->axis;
+    for (int i = 0; i < axis->count; i++)
+        canvas_spot(canvas, row, columns->scale + i, rows, 1,
+                    (struct spot){SPOT_TIME, (int32_t)((uint64_t)(axis->first + i) *
+                                                       axis->column_ns / MS_NS)});
 }
 
-/* A label goes to whichever side of its marker has room, and is left out if neither has. */
-static void draw_markers_and_labels(struct canvas *canvas, struct rect area,
-                                    const struct timeline_marker *markers, int count)
+static void draw_clock_and_speed(const struct model *model, struct canvas *canvas, struct rect line,
+                                 const struct explore_columns *columns)
 {
-    for (int i = 0; i < count; i++)
-        if (are_cells_blank(canvas, area.row, markers[i].column, markers[i].column + 1))
-            ui_text(canvas, area.row, markers[i].column, 0, markers[i].style, "▼");
-    for (int i = 0; i < count; i++) {
-        int width = ui_width(markers[i].label), after = markers[i].column + 2;
-        int before = markers[i].column - 1 - width;
-        bool fits_after = after + width <= area.column + area.columns &&
-                          are_cells_blank(canvas, area.row, after - 1, after + width + 1);
-        bool fits_before = before >= area.column &&
-                           are_cells_blank(canvas, area.row, before - 1, before + width + 1);
-        bool goes_before = fits_before && (!fits_after || markers[i].repeats);
-        if (width && (goes_before || fits_after))
-            ui_text(canvas, area.row, goes_before ? before : after, 0, STYLE_TEXT,
-                    markers[i].label);
-    }
+    const struct player *player = &explore_get_state(model)->player;
+    char clock[32] = "", speed[32] = "";
+    explore_append_clock(&TEXT(clock), player->shown_ns, model->language);
+    int end = ui_printf(canvas, line.row, line.column, 0, STYLE_TEXT, "%s " UI_STRONG("%s"),
+                        player->is_playing ? "▶" : "■", clock);
+    canvas_spot(canvas, line.row, line.column, 1, end - line.column, spot_key("Space"));
+    if (!player->is_playing)
+        text_add(&TEXT(speed), tr(model->language, "paused", "일시 정지"));
+    else if (player->pace.speed >= 2 && !player->pace.max_step_ns && !player_holds_phase(player))
+        text_printf(&TEXT(speed), tr(model->language, "%ux speed", "%u배속"),
+                    (unsigned)player->pace.speed);
+    ui_text(canvas, line.row, columns->end + FIGURE_GAP, 0, STYLE_MUTED,
+            UI_FIT(line.column + line.columns - columns->end - FIGURE_GAP, speed));
 }
 
 void explore_draw_timeline(const struct model *model, struct canvas *canvas, struct rect area,
                            const struct explore_columns *columns)
 {
     const struct explore *explore = explore_get_state(model);
-    const struct playback *playback = &explore->playback;
-    const struct trial_snapshot *snapshot = playback_get_snapshot(playback);
-    struct timeline_marker markers[MAX_MARKERS];
-    struct timeline_scale scale = {columns->scale, columns->end - columns->scale,
-                                   explore_get_timeline_end_ns(explore)};
-    if (!columns->has_strips) {
-        scale.first = area.column + (canvas->phone ? 0 : CLOCK_COLUMNS);
-        scale.count = area.column + area.columns - scale.first;
+    const struct player *player = &explore->player;
+    const struct live_axis *axis = &columns->axis;
+    struct timeline_markers markers = {0};
+    struct ui_span spans[STATUS_POINTS_MAX];
+    struct ui_timeline timeline = {.now_ns =
+                                       (uint64_t)live_axis_find_column(axis, player->shown_ns),
+                                   .end_ns = (uint64_t)axis->count - 1,
+                                   .events = markers.items,
+                                   .spans = spans,
+                                   .track_column = columns->scale,
+                                   .track_columns = axis->count};
+    if (player_shows_row(player, player->rows[0])) {
+        add_fault_markers(&markers, explore, axis, model->language);
+        int faults = markers.count;
+        add_event_markers(&markers, explore, axis, model->language);
+        timeline.event_count = markers.count;
+        timeline.required_event_count = faults;
+        timeline.span_count = list_outage_spans(spans, player->rows[0], axis);
     }
-    uint64_t now_ns = snapshot ? snapshot->look.now_ns : 0, tenths = now_ns / (100 * MS_NS);
-    int row = area.row + 1, playhead = find_time_column(&scale, now_ns);
-    if (!canvas->phone) {
-        int column =
-            ui_text(canvas, row, area.column, 0, STYLE_TEXT, playback->is_playing ? "▶ " : "■ ");
-        ui_printf(canvas, row, column, 0, STYLE_STRONG, tr(model->language, "%u.%u s", "%u.%u초"),
-                  (unsigned)(tenths / 10), (unsigned)(tenths % 10));
-        canvas_spot(canvas, row, area.column, 1, CLOCK_COLUMNS - 1, spot_key("Space"));
+    ui_timeline(canvas, area, &timeline);
+    mark_time_targets(canvas, area.row, area.rows, columns);
+    draw_clock_and_speed(model, canvas, (struct rect){area.row + 1, area.column, 1, area.columns},
+                         columns);
+}
+
+/* --- The charts ------------------------------------------------------------------------------- */
+
+int explore_list_charts(const struct explore *explore, struct live_chart charts[PLOT_CHARTS])
+{
+    int count = 0;
+    for (enum plot_slot slot = 0; !explore->player.is_clip && slot < PLOT_CHARTS; slot++)
+        count += live_chart_choose(&charts[count], explore, slot);
+    return count;
+}
+
+static void draw_figures_in_line(const struct model *model, struct canvas *canvas, struct rect area,
+                                 const struct live_chart *charts, int count)
+{
+    const struct live_row *row = explore_get_state(model)->player.rows[0];
+    for (int i = 0, column = area.column; i < count; i++) {
+        const char *label = charts[i].short_label.in[model->language];
+        int room = area.column + area.columns - column;
+        char figure[EXPLORE_LABEL_BYTES] = "";
+        live_chart_append_figure(&TEXT(figure), &charts[i], row,
+                                 room / (count - i) - ui_width(label) - 1 - FIGURE_GAP,
+                                 model->language);
+        if (ui_width(label) + 1 + ui_width(figure) <= room)
+            column = FIGURE_GAP +
+                     ui_printf(canvas, area.row, column, 0, STYLE_MUTED, "%s %s", label, figure);
     }
-    for (int i = 0; i < scale.count; i++) {
-        int column = scale.first + i;
-        if (column >= playhead)
-            ui_text(canvas, row, column, 0, column == playhead ? STYLE_STRONG : STYLE_LINE,
-                    column == playhead ? "●" : "─");
-        else
-            ui_text(canvas, row, column, 0, get_column_style(explore, &snapshot->look, &scale, i),
-                    "━");
+}
+
+void explore_draw_charts(const struct model *model, struct canvas *canvas, struct rect area,
+                         const struct explore_columns *columns)
+{
+    const struct explore *explore = explore_get_state(model);
+    const struct live_row *row = explore->player.rows[0];
+    struct live_chart charts[PLOT_CHARTS];
+    int count = explore_list_charts(explore, charts), end = area.column + area.columns;
+    if (!count || !player_shows_row(&explore->player, row))
+        return;
+    if (area.rows < count) {
+        draw_figures_in_line(model, canvas, area, charts, count);
+        return;
     }
-    draw_markers_and_labels(canvas, area, markers,
-                            list_timeline_markers(markers, model, snapshot, &scale));
+    for (int i = 0, height = area.rows / count; i < count; i++) {
+        const struct rect plot = {area.row + i * height, columns->scale, height,
+                                  columns->axis.count};
+        const char *label = charts[i].label.in[model->language];
+        int line = plot.row + height - 1, room = end - columns->end - FIGURE_GAP;
+        char figure[EXPLORE_LABEL_BYTES] = "";
+        struct status_series series;
+        if (ui_width(label) >= columns->scale - area.column)
+            label = charts[i].short_label.in[model->language];
+        ui_text_ellipsis(canvas, line, area.column, columns->scale - 1, STYLE_TEXT, label);
+        live_chart_take_series(&series, &charts[i], row, &columns->axis);
+        ui_area_chart(canvas, plot, &series.series);
+        live_chart_append_figure(&TEXT(figure), &charts[i], row, room, model->language);
+        ui_text(canvas, line, end - room, 0, STYLE_MUTED, UI_FIT(room, figure));
+    }
+    mark_time_targets(canvas, area.row, area.rows, columns);
 }

@@ -5,7 +5,7 @@
 #ifndef LAB_APP_EXPLORE_EXPLORE_H
 #define LAB_APP_EXPLORE_EXPLORE_H
 
-#include "lab/app/explore/playback.h"
+#include "lab/app/explore/live/player.h"
 #include "lab/app/explore/rows.h"
 #include "lab/app/model/screens.h"
 #include "lab/base/paths/address.h"
@@ -34,10 +34,12 @@ struct explore_host {
 /* Everything that a key can change. */
 struct explore_position {
     struct experiment_plan plan;
-    int tab;          /* The selected control, or EXPERIMENT_NONE while a tour has shown none. */
-    int stop;         /* Of the tour, or EXPERIMENT_NONE. */
-    int scene_number; /* The scene to which the main button has led, from 1, or 0. */
-                      /* Only the stepper has these. The edits outlast the choice of another row. */
+    int tab;           /* The selected control, or EXPERIMENT_NONE while a tour has shown none. */
+    int stop;          /* Of the tour, or EXPERIMENT_NONE. */
+    int scene_number;  /* The scene to which the main button has led, from 1, or 0. */
+    uint64_t clock_ns; /* The time at which the position was left, for a return to it. */
+
+    /* Only the stepper has these. The edits outlast the choice of another row. */
     char order[ORDER_BYTES];
     bool has_won; /* The stop's challenge. */
     bool uses_edits;
@@ -62,14 +64,15 @@ struct explore {
     int undo_count;
     unsigned selected;         /* The picture's selected item, from 1, or 0. */
     uint64_t previous_span_ns; /* For stage.previous_span_ns. */
-    bool plays_on;             /* Space was pressed at the result. */
-    bool is_preview;           /* Only the picture is shown, so no rows are computed. */
+    uint64_t link_moment_ns;   /* The moment with which Explore was opened, or 0. */
+    uint32_t menu_component;   /* The open menu offers only its faults, unless it is 0. */
+    bool is_live;    /* The table follows the clock. Otherwise it is read after `settle`. */
+    bool is_preview; /* Only the picture is shown, so no rows are computed. */
     bool is_suspended;
-    bool rows_had_turn;
     struct tradeoffs_view tradeoffs;
     struct explore_rows rows;
-    struct playback playback;
-    struct stepper *stepper; /* If the experiment has one, it replaces the rows and the playback. */
+    struct player player;
+    struct stepper *stepper; /* If the experiment has one, it replaces the rows and the player. */
 };
 
 struct explore *explore_get_state(const struct model *model);
@@ -102,16 +105,20 @@ bool explore_is_computing(const struct explore *explore); /* The table is not co
 /* Leaves out the table's runs, for home's card. */
 void explore_enter_preview_mode(struct model *model);
 
+/* Both select a row. The first keeps the clock, and the second plays the latest fault again. */
 void explore_choose_value(struct model *model, int value);
+void explore_replay_with_value(struct model *model, int value);
 void explore_select_tab(struct model *model, int tab);
 /* Goes to any position, as a step that can be undone. */
 void explore_move_to_position(struct model *model, const struct explore_position *position);
-void explore_add_fault(struct model *model, int action); /* At the present moment. */
+/* Does the same for another row of the table, and keeps the clock. */
+void explore_choose_row(struct model *model, const struct explore_position *position);
+/* Adds a fault or a repair at the present moment, in place of any later ones. */
+void explore_add_fault(struct model *model, int action, int repaired);
 void explore_start_over(struct model *model);
-void explore_replay(struct model *model); /* The same plan, from the start. */
+void explore_replay(struct model *model); /* The same plan, from before its last fault. */
 void explore_undo(struct model *model);
 void explore_go_to_tour_stop(struct model *model, int stop);
-void explore_toggle_playback(struct model *model);
 
 extern const struct listener explore_listener; /* Exactly one screen of the table has it. */
 
@@ -128,18 +135,16 @@ int explore_list_visible_metrics(const struct explore *explore, int tab,
                                  int measures[EXPERIMENT_MEASURES]);
 /* Returns whether its key works. Only one that the tab lists also has a button. */
 bool explore_is_action_visible(const struct explore *explore, int action);
-bool explore_is_action_available(const struct explore *explore,
-                                 int action); /* It can happen now. */
 /* Whether the tour's next button reveals this value of the selected setting. */
 bool explore_is_result_hidden_by_tour(const struct explore *explore, int value);
 /* The row of a value of the selected setting, or of the present plan. Either may be NULL. */
 const struct explore_row *explore_find_table_row_for_value(const struct explore *explore,
                                                            int value);
 const struct explore_row *explore_get_selected_row(const struct explore *explore);
-/* Returns the set of the plan's faults that the selected run is known to skip. */
-uint32_t explore_get_skipped_faults(const struct explore *explore);
+const struct explore_row *explore_find_row(const struct explore *explore,
+                                           const struct experiment_plan *plan);
 const struct picture *explore_get_current_picture(const struct explore *explore);
-uint64_t explore_get_timeline_end_ns(const struct explore *explore);
+bool explore_has_ended(const struct explore *explore); /* The live run cannot go on. */
 
 struct explore_step {
     enum {
@@ -152,6 +157,8 @@ struct explore_step {
         EXPLORE_JOIN_SCENE,  /* The scene keeps the learner's other settings. */
         EXPLORE_SCENE_FAULT, /* Joining the scene only takes its one fault, which happens now. */
         EXPLORE_SHOW_TRADEOFFS,
+        EXPLORE_SKIP_TO_RESULT,
+        EXPLORE_START_OVER,
         EXPLORE_REPLAY,
         EXPLORE_LEAVE
     } kind;
@@ -169,19 +176,32 @@ int explore_find_next_int_in_list(const int *list, int count, int current);
 bool explore_find_scene_step(const struct explore *explore, struct explore_step *step);
 void explore_enter_scene(struct model *model, struct explore_step step);
 
-/* --- The pace of the picture (course.c) ------------------------------------------------------- */
+/* --- The clock (clock.c) ---------------------------------------------------------------------- */
 
-struct playback_course explore_choose_playback_course(const struct explore *explore);
+void explore_restart_clock(struct explore *explore);
+/* Lets the clock go on or start again, once the rows of a new position have been requested. */
+void explore_follow_position(struct explore *explore, const struct explore_position *previous,
+                             bool was_clip, bool keeps_clock);
+void explore_move_clock(struct explore *explore, uint64_t time_ns);
+void explore_seek(struct model *model, uint64_t time_ns); /* For struct screen. */
+void explore_step_clock(struct model *model, int by);
+void explore_toggle_pause(struct model *model);
+/* Returns whether the stop's text tells of no result, and so need not wait for its moment. */
+bool explore_shows_stop_at_once(const struct explore *explore, const struct experiment_stop *stop);
+bool explore_awaits_result(const struct explore *explore);
 
-/* --- Words (text.c) --------------------------------------------------------------------------- */
+/* --- Words (caption.c, text.c) ---------------------------------------------------------------- */
 
 struct explore_caption {
     char headline[EXPLORE_TEXT_BYTES], detail[EXPLORE_TEXT_BYTES];
-    bool is_pending; /* It only says that the run is under way. */
+    bool is_pending; /* There is nothing to describe yet. */
 };
-/* With `follows_picture`, a fault's result is withheld until the picture has reached the fault. */
-void explore_make_caption(struct explore_caption *caption, const struct explore *explore,
-                          bool follows_picture, enum language language);
+void explore_make_caption(struct explore_caption *caption, const struct model *model);
+/* Says what is happening in the player's frame, even if its result is known. */
+void explore_make_running_caption(struct explore_caption *caption, const struct model *model);
+void explore_append_clock(struct text *to, uint64_t time_ns, enum language language); /* "14.0 s" */
+void explore_append_metric_value(struct text *to, unsigned metric_flags, struct value value,
+                                 enum language language);
 void explore_append_step_label(struct text *to, const struct explore *explore,
                                struct explore_step step, enum language language);
 void explore_append_main_button_label(struct text *to, const struct explore *explore,
@@ -196,26 +216,36 @@ void explore_append_figure(struct text *to, const struct experiment *experiment,
 void explore_append_measure(struct text *to, const struct experiment *experiment,
                             const struct explore_row *row, const struct experiment_measure *measure,
                             enum language language);
-/* Returns the first `headline` line that describes a finished row, or NULL. */
-const struct experiment_headline *explore_find_headline(const struct explore *explore,
-                                                        const struct explore_row *row);
 /* Appends "skips: Promote the replica", or nothing. */
 void explore_append_skipped_faults(struct text *to, const struct experiment *experiment,
                                    const struct explore_row *row, enum language language);
 
-/* --- Keys (keys.c) ---------------------------------------------------------------------------- */
+/* --- Faults and repairs (buttons.c) ----------------------------------------------------------- */
 
 #define EXPLORE_BUTTONS (EXPERIMENT_ACTIONS + 2)
+
+bool explore_is_action_available(const struct explore *explore, int action); /* Now. */
+void explore_append_action_label(struct text *to, const struct explore *explore, int action,
+                                 enum language language);
+/* Lists the buttons besides the main one, or else those of one component. */
+int explore_list_all_buttons(const struct model *model, uint32_t component,
+                             struct ui_button buttons[EXPLORE_BUTTONS]);
+/* Lists those that fit beside the main button. The last one opens the menu if some do not. */
+int explore_list_buttons(const struct model *model, struct ui_button buttons[EXPLORE_BUTTONS]);
+bool explore_has_component_menu(const struct explore *explore, uint32_t component);
+const struct action *explore_list_fault_keys(const struct model *model);
+
+/* --- Keys (keys.c) ---------------------------------------------------------------------------- */
+
 /* The SPOT_ITEM of a tab or a row is one of these plus its control or value. */
-#define EXPLORE_FIRST_TAB    1000
-#define EXPLORE_FIRST_VALUE  2000
-#define EXPLORE_FIRST_OPTION 3000
-#define EXPLORE_FIRST_CELL   4000 /* Plus TRADEOFFS_COLUMNS times the option, plus the column. */
+#define EXPLORE_FIRST_TAB       1000
+#define EXPLORE_FIRST_VALUE     2000
+#define EXPLORE_FIRST_OPTION    3000
+#define EXPLORE_FIRST_CELL      4000 /* Plus TRADEOFFS_COLUMNS times the option, plus the column. */
+#define EXPLORE_FIRST_COMPONENT 5000
 
 extern const struct action explore_screen_keys[];
 void explore_press_main_button(struct model *model);
-/* Lists the grey buttons beside the main one, and returns how many of them fit. */
-int explore_list_buttons(const struct model *model, struct ui_button buttons[EXPLORE_BUTTONS]);
 /* The stepper's table of keys has these too. */
 void explore_cycle_tab(struct model *model, int by);
 bool explore_is_phone_sized(const struct model *model);
@@ -225,15 +255,17 @@ bool explore_can_start_tour(const struct model *model);
 void explore_start_tour(struct model *model);
 bool explore_has_next_step(const struct model *model);
 void explore_skip_to_next_step(struct model *model);
-void explore_open_phone_menu(struct model *model);
+void explore_open_menu(struct model *model);
 /* These are members of struct screen. */
 void explore_click_row(struct model *model);
 void explore_select_adjacent_value(struct model *model, int by);
 void explore_click_item(struct model *model, int32_t item);
 unsigned explore_list_menu_items(const struct model *model, struct action rows[MENU_ROWS_MAX]);
 
-/* --- Links and the sandbox (share.c) ---------------------------------------------------------- */
+/* --- Links and the sandbox (arguments.c, share.c) --------------------------------------------- */
 
+/* Returns the plan up to the moment that is shown, with that moment. */
+struct experiment_plan explore_make_shown_plan(const struct explore *explore);
 /* Appends the address without its `#`. Returns false if no name finds the experiment again. */
 bool explore_append_url_parameters(struct text *to, const struct explore *explore);
 /* `*control` receives the setting that the word changes, or EXPERIMENT_NONE. */
@@ -260,6 +292,7 @@ void explore_open_sandbox(struct model *model);
 void explore_draw(const struct model *model, struct canvas *canvas, struct rect body);
 /* Draws only the picture, for home's card. */
 void explore_draw_preview(const struct model *model, struct canvas *canvas);
+bool explore_counts_orders(const struct look *look);
 /* Returns false before the first frame, and for the stepper. */
 bool explore_prepare_stage_from_snapshot(struct stage *stage, const struct model *model);
 

@@ -8,8 +8,6 @@
 #include "lab/app/view/page.h"
 #include "lab/app/view/picture.h"
 
-#define BUTTON_GAP 2
-
 bool explore_is_phone_sized(const struct model *model)
 {
     return model->columns < CANVAS_PHONE_COLUMNS;
@@ -50,7 +48,7 @@ static void submit_typed_number(struct model *model)
         return;
     }
     keys_leave_field(model);
-    explore_move_to_position(model, &next);
+    explore_choose_row(model, &next);
 }
 
 static const struct action number_keys[] = {
@@ -165,6 +163,12 @@ void explore_click_item(struct model *model, int32_t item)
         tradeoffs_click_item(model, item);
         return;
     }
+    if (item > EXPLORE_FIRST_COMPONENT && explore->player.snapshot &&
+        look_part_id(&explore->player.snapshot->look, (uint32_t)item - EXPLORE_FIRST_COMPONENT) &&
+        explore_has_component_menu(explore, (uint32_t)item - EXPLORE_FIRST_COMPONENT)) {
+        explore_open_menu(model);
+        explore->menu_component = (uint32_t)item - EXPLORE_FIRST_COMPONENT;
+    }
     if (item < EXPLORE_FIRST_TAB)
         explore->selected = explore->selected == (unsigned)item ? 0 : (unsigned)item;
     for (int i = 0; i < tab_count; i++)
@@ -195,10 +199,10 @@ void explore_press_main_button(struct model *model)
         break;
     case EXPLORE_NEXT_FAULT:
     case EXPLORE_SCENE_FAULT:
-        explore_add_fault(model, explore_get_step_action(explore, step));
+        explore_add_fault(model, explore_get_step_action(explore, step), EXPERIMENT_NONE);
         break;
     case EXPLORE_NEXT_VALUE:
-        explore_choose_value(model, step.index);
+        explore_replay_with_value(model, step.index);
         break;
     case EXPLORE_NEXT_TAB:
         explore_select_tab(model, step.index);
@@ -209,6 +213,13 @@ void explore_press_main_button(struct model *model)
         break;
     case EXPLORE_SHOW_TRADEOFFS:
         tradeoffs_open(model);
+        break;
+    case EXPLORE_SKIP_TO_RESULT:
+        player_skip_to_result(&explore->player);
+        player_play(&explore->player, explore->player.pause_ns);
+        break;
+    case EXPLORE_START_OVER:
+        explore_start_over(model);
         break;
     case EXPLORE_REPLAY:
         explore_replay(model);
@@ -229,92 +240,25 @@ void explore_start_tour(struct model *model)
     explore_go_to_tour_stop(model, 0);
 }
 
-static int list_all_buttons(const struct model *model, struct ui_button buttons[EXPLORE_BUTTONS])
-{
-    const struct explore *explore = explore_get_state(model);
-    const struct experiment *experiment = explore->experiment;
-    struct explore_step next = explore_get_next_step(explore);
-    int count = 0;
-    if (explore_is_touring(explore)) /* A stop has one button. */
-        return 0;
-    for (int i = 0; i < experiment->action_count; i++)
-        if (explore_is_action_available(explore, i) &&
-            experiment_lists_action(experiment, i, explore->position.tab) &&
-            explore_get_step_action(explore, next) != i)
-            buttons[count++] =
-                (struct ui_button){.key = experiment->actions[i].key,
-                                   .label = experiment->actions[i].label.in[model->language]};
-    if (explore->position.plan.fault_count)
-        buttons[count++] =
-            (struct ui_button){.key = "R", .label = tr(model->language, "Start over", "처음부터")};
-    else if (explore->tour && explore->position.stop == EXPERIMENT_NONE)
-        buttons[count++] = (struct ui_button){
-            .key = "T", .label = tr(model->language, "Take the tour", "둘러보기")};
-    return count;
-}
-
-int explore_list_buttons(const struct model *model, struct ui_button buttons[EXPLORE_BUTTONS])
-{
-    const struct canvas screen = {.rows = model->rows,
-                                  .columns = model->columns,
-                                  .large = model->rows >= CANVAS_LARGE_ROWS &&
-                                           model->columns >= CANVAS_LARGE_COLUMNS};
-    char label[EXPLORE_LABEL_BYTES] = "";
-    int total = explore_is_phone_sized(model) ? 0 : list_all_buttons(model, buttons), count = 0;
-    explore_append_step_label(&TEXT(label), explore_get_state(model),
-                              explore_get_next_step(explore_get_state(model)), model->language);
-    int room = ui_min(page_body(&screen).columns, PAGE_TEXT_COLUMNS) -
-               ui_button_width(&screen, &(struct ui_button){.key = "Enter", .label = label});
-    while (count < total && (room -= BUTTON_GAP + ui_button_width(&screen, &buttons[count])) >= 0)
-        count++;
-    return count;
-}
-
 /* --- The table of keys ------------------------------------------------------------------------ */
 
-static bool add_fault_for_key(struct model *model, const struct key *key)
+static const char *get_pause_key_label(const struct model *model, uint32_t scroll_most)
 {
-    const char name[] = {(char)key->letter, 0};
-    explore_add_fault(model, experiment_find_action(explore_get_state(model)->experiment, name));
-    return true;
-}
-
-/* These keys depend on the file. One that has no room for its button is on the key line. */
-static const struct action *list_experiment_keys(const struct model *model)
-{
-    static const struct state_type type = {(EXPLORE_BUTTONS + 1) * sizeof(struct action)};
-    const struct explore *explore = explore_get_state(model);
-    struct action *rows = model_state(model, &type), *row = rows;
-    struct ui_button buttons[EXPLORE_BUTTONS];
-    int total = list_all_buttons(model, buttons), fitting = explore_list_buttons(model, buttons);
-    for (int i = 0; i < explore->experiment->action_count; i++) {
-        const struct experiment_action *action = &explore->experiment->actions[i];
-        if (explore_is_action_available(explore, i))
-            *row++ = (struct action){action->key,
-                                     IN_HELP,
-                                     {action->label.in[0], action->label.in[1]},
-                                     .act = add_fault_for_key,
-                                     .group = KEYS_BREAK};
-    }
-    *row++ = (struct action){"R", IN_HELP, {"start over", "처음부터"}, .call = explore_start_over};
-    if (explore_can_start_tour(model))
-        *row++ = (struct action){
-            "T", IN_HELP, {"take the tour", "둘러보기"}, .call = explore_start_tour};
-    *row = (struct action){0};
-    for (row = rows; row->label; row++)
-        for (int i = fitting; i < total; i++)
-            row->line = strcmp(row->label, buttons[i].key) == 0 ? ON_LINE : row->line;
-    return rows;
-}
-
-static const char *get_playback_key_label(const struct model *model, uint32_t scroll_most)
-{
-    const struct explore *explore = explore_get_state(model);
+    const struct player *player = &explore_get_state(model)->player;
     (void)scroll_most;
-    if (explore->playback.is_playing)
+    if (player->is_playing)
         return tr(model->language, "pause", "일시 정지");
-    return explore_get_current_picture(explore)->has_time_axis ? tr(model->language, "play", "재생")
-                                                               : NULL;
+    return player_has_ended(player) ? tr(model->language, "play", "재생") : NULL;
+}
+
+static enum listing place_pause_key(const struct model *model)
+{
+    return explore_is_touring(explore_get_state(model)) ? IN_HELP : ON_LINE;
+}
+
+static bool has_timeline(const struct model *model)
+{
+    return !explore_get_state(model)->player.is_clip;
 }
 
 /* A tour keeps the key line short. Everything is still in the help. */
@@ -363,8 +307,9 @@ static bool forward_key_to_sandbox(struct model *model, const struct key *key)
     return explore_is_shown(model) || actions_press(model, key);
 }
 
-void explore_open_phone_menu(struct model *model)
+void explore_open_menu(struct model *model)
 {
+    explore_get_state(model)->menu_component = 0;
     model->overlay = OVERLAY_MENU;
     model->scroll = 0;
 }
@@ -378,12 +323,15 @@ unsigned explore_list_menu_items(const struct model *model, struct action rows[M
         return stepper_list_menu_items(model, rows);
     if (tradeoffs_is_open(explore))
         return tradeoffs_list_menu_items(model, rows);
-    if (tradeoffs_is_offered(explore))
-        rows[count++] = (struct action){"]", .words = {"See the trade-offs", "트레이드오프 보기"}};
-    for (int i = 0, total = list_all_buttons(model, buttons); i < total; i++)
+    for (int i = 0, total = explore_list_all_buttons(model, explore->menu_component, buttons);
+         i < total; i++)
         rows[count++] =
             (struct action){buttons[i].key, .words = {buttons[i].label, buttons[i].label}};
-    rows[count++] = explore->playback.is_playing
+    if (explore->menu_component || (count && !explore_is_phone_sized(model)))
+        return count;
+    if (tradeoffs_is_offered(explore))
+        rows[count++] = (struct action){"]", .words = {"See the trade-offs", "트레이드오프 보기"}};
+    rows[count++] = explore->player.is_playing
                         ? (struct action){"Space", .words = {"Pause", "일시 정지"}}
                         : (struct action){"Space", .words = {"Play", "재생"}};
     if (explore_can_undo(model))
@@ -406,7 +354,7 @@ static const struct action live_picture_keys[] = {
      .call = explore_press_main_button},
     {"Down",
      ON_LINE,
-     {"another value", "다른 값"},
+     {"value", "값"},
      .step = screen_step,
      .by = 1,
      .second = 'j',
@@ -415,7 +363,7 @@ static const struct action live_picture_keys[] = {
     {"Up", UNLISTED, .step = screen_step, .by = -1, .second = 'k'},
     {"->",
      ON_LINE,
-     {"other settings", "다른 설정"},
+     {"setting", "설정"},
      .step = explore_cycle_tab,
      .by = 1,
      .shown = "←→",
@@ -437,14 +385,31 @@ static const struct action live_picture_keys[] = {
      .here = can_skip_to_question,
      .listed = get_skip_key_hint_placement},
     {.also = tradeoffs_entry_keys},
-    {.also = no_keys, .also_listed_by = list_experiment_keys},
+    {.also = no_keys, .also_listed_by = explore_list_fault_keys},
+    {"R", IN_HELP, {"start over", "처음부터"}, .call = explore_start_over},
+    {"T",
+     IN_HELP,
+     {"take the tour", "둘러보기"},
+     .call = explore_start_tour,
+     .here = explore_can_start_tour},
     {"Space",
      IF_ROOM,
      {"play on", "계속 실행"},
-     .call = explore_toggle_playback,
-     .says = get_playback_key_label,
+     .call = explore_toggle_pause,
+     .says = get_pause_key_label,
+     .listed = place_pause_key,
+     .group = KEYS_TIME},
+    {",",
+     IF_ROOM,
+     {"rewind, forward", "되감기, 빨리 감기"},
+     .step = explore_step_clock,
+     .by = -1,
+     .second = '<',
+     .shown = "< >",
+     .here = has_timeline,
      .listed = explore_get_optional_key_hint_placement,
      .group = KEYS_TIME},
+    {".", UNLISTED, .step = explore_step_clock, .by = 1, .second = '>', .here = has_timeline},
     {"Y",
      IF_ROOM,
      {"copy table", "표 복사"},
@@ -460,11 +425,7 @@ static const struct action live_picture_keys[] = {
      .listed = explore_get_optional_key_hint_placement},
     {"u", IN_HELP, {"undo", "되돌리기"}, .call = explore_undo, .here = explore_can_undo},
     {":", UNLISTED, .act = forward_key_to_sandbox, .second = ';'},
-    {"M",
-     IN_HELP,
-     {"menu", "메뉴"},
-     .call = explore_open_phone_menu,
-     .here = explore_is_phone_sized},
+    {"M", IN_HELP, {"menu", "메뉴"}, .call = explore_open_menu},
     {0}};
 
 static bool shows_live_picture(const struct model *model)

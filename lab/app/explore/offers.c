@@ -1,9 +1,6 @@
 /* Decides which settings, rows and faults are visible, and what the main button does. */
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/pictures/picture.h"
-#include "sim/engine/minmax.h"
-
-#define TIMELINE_STEPS 4 /* The timeline grows in quarters of the run's length. */
 
 bool explore_is_touring(const struct explore *explore)
 {
@@ -30,7 +27,8 @@ int explore_list_tabs(const struct explore *explore, int tabs[EXPERIMENT_CONTROL
     const struct experiment_mask *reached = get_tour_visibility_mask(explore);
     int count = 0;
     for (int i = 0; i < explore->experiment->control_count; i++)
-        if (plan_has_control(explore->experiment, &explore->position.plan, i) &&
+        if (plan_lists_control(explore->experiment, &explore->position.plan, explore->position.tab,
+                               i) &&
             !bitset_contains(explore->hidden.controls, i) &&
             (!reached || bitset_contains(reached->controls, i)))
             tabs[count++] = i;
@@ -83,32 +81,29 @@ bool explore_is_action_visible(const struct explore *explore, int action)
                              &explore->experiment->actions[action].when);
 }
 
-bool explore_is_action_available(const struct explore *explore, int action)
+const struct explore_row *explore_find_row(const struct explore *explore,
+                                           const struct experiment_plan *plan)
 {
-    return explore_is_action_visible(explore, action) &&
-           explore->position.plan.fault_count < EXPERIMENT_FAULTS &&
-           playback_get_clock_ns(&explore->playback) <= explore->experiment->length_ns &&
-           playback_allows_action(&explore->playback, action);
+    static const struct explore_row catching_up = {.state = EXPLORE_ROW_RUNNING};
+    if (!explore->is_live)
+        return explore_rows_find(&explore->rows, plan);
+    const struct live_row *row = player_find_row(&explore->player, plan);
+    if (!row)
+        return NULL;
+    return player_shows_row(&explore->player, row) || row->shown.result.error.id ? &row->shown
+                                                                                 : &catching_up;
 }
 
 const struct explore_row *explore_find_table_row_for_value(const struct explore *explore, int value)
 {
     struct experiment_plan plan = explore->position.plan;
     plan.values[explore->position.tab] = (uint8_t)value;
-    return explore_rows_find(&explore->rows, &plan);
+    return explore_find_row(explore, &plan);
 }
 
 const struct explore_row *explore_get_selected_row(const struct explore *explore)
 {
-    return explore_rows_find(&explore->rows, &explore->position.plan);
-}
-
-uint32_t explore_get_skipped_faults(const struct explore *explore)
-{
-    const struct explore_row *row = explore_get_selected_row(explore);
-    /* Only a run that has passed its faults knows which of them it skips. */
-    return explore_row_has_figures(row) ? row->result.skipped
-                                        : explore->playback.run.result.skipped;
+    return explore_find_row(explore, &explore->position.plan);
 }
 
 const struct picture *explore_get_current_picture(const struct explore *explore)
@@ -120,16 +115,9 @@ const struct picture *explore_get_current_picture(const struct explore *explore)
                                                                  &position->plan, position->tab));
 }
 
-uint64_t explore_get_timeline_end_ns(const struct explore *explore)
+bool explore_has_ended(const struct explore *explore)
 {
-    const struct experiment *experiment = explore->experiment;
-    const struct explore_row *row = explore_get_selected_row(explore);
-    uint64_t end_ns = plan_get_end_ns(experiment, &explore->position.plan);
-    if (explore_get_current_picture(explore)->has_time_axis)
-        return explore_row_has_figures(row) && row->last_request_ns ? row->last_request_ns : end_ns;
-    uint64_t step_ns = max_u64(1, experiment->length_ns / TIMELINE_STEPS);
-    end_ns = max_u64(end_ns, playback_get_clock_ns(&explore->playback));
-    return max_u64(experiment->length_ns / 2, (end_ns + step_ns - 1) / step_ns * step_ns);
+    return explore->is_live && !explore->player.is_clip && player_has_ended(&explore->player);
 }
 
 /* --- The main button -------------------------------------------------------------------------- */
@@ -149,6 +137,8 @@ struct explore_step explore_get_next_step(const struct explore *explore)
     const struct experiment *experiment = explore->experiment;
     const struct explore_position *position = &explore->position;
     int values[EXPERIMENT_VALUES], tabs[EXPERIMENT_CONTROLS];
+    if (explore_awaits_result(explore))
+        return (struct explore_step){EXPLORE_SKIP_TO_RESULT, 0};
     if (explore_is_touring(explore))
         return (struct explore_step){
             explore_get_tour_stop(explore) ? EXPLORE_NEXT_STOP : EXPLORE_BACK_TO_TOUR, 0};
@@ -158,6 +148,8 @@ struct explore_step explore_get_next_step(const struct explore *explore)
         return (struct explore_step){EXPLORE_SHOW_TRADEOFFS, 0};
     if (explore->host->go_next && position->stop != EXPERIMENT_NONE)
         return (struct explore_step){EXPLORE_LEAVE, 0};
+    if (explore_has_ended(explore))
+        return (struct explore_step){EXPLORE_START_OVER, 0};
     struct explore_step step;
     if (!explore->host->go_next && explore_find_scene_step(explore, &step))
         return step;

@@ -1,7 +1,7 @@
 /* Explore as text: the table for --compare and screen readers, and the dialogue of --plain. */
 #include <stdio.h>
 
-#include "lab/app/explore/explore.h"
+#include "lab/app/explore/layout.h"
 #include "lab/app/explore/stepper/stepper.h"
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/pictures/picture.h"
@@ -34,6 +34,10 @@ static void append_table_cell(struct text *to, const struct explore *explore, in
     else
         explore_append_measure(&cell, experiment, explore_find_table_row_for_value(explore, value),
                                &experiment->measures[measure], language);
+    if (value == EXPERIMENT_NONE && measure != EXPERIMENT_NONE && explore->is_live &&
+        explore->player.rows[0]->shown.plan.fault_count &&
+        experiment->probes[experiment->measures[measure].probe].before)
+        text_add(&cell, tr(language, " (before)", "(장애 전)"));
     lesson_plain(to, styled, styled + cell.used);
 }
 
@@ -114,7 +118,7 @@ void explore_append_markdown_table(struct text *to, const struct explore *explor
 void explore_append_heading(struct text *to, const struct explore *explore, enum language language)
 {
     const struct experiment *experiment = explore->experiment;
-    const struct experiment_plan *plan = &explore->position.plan;
+    const struct experiment_plan shown = explore_make_shown_plan(explore), *plan = &shown;
     char styled[EXPLORE_TEXT_BYTES] = "";
     struct text heading = TEXT(styled);
     text_add(&heading, explore->position.tab == EXPERIMENT_NONE
@@ -127,16 +131,45 @@ void explore_append_heading(struct text *to, const struct explore *explore, enum
         explore_append_value_label(&heading, experiment, plan, i, plan->values[i], language);
     }
     for (int i = 0; i < plan->fault_count; i++) {
-        uint64_t time_ms = plan->faults[i].time_ns / MS_NS;
-        text_printf(&heading, tr(language, " · %s at %u.%u s", " · %s(%u.%u초)"),
-                    experiment->actions[plan->faults[i].action].label.in[language],
-                    (unsigned)(time_ms / 1000), (unsigned)(time_ms % 1000 / 100));
+        const struct explore_row *row = explore_get_selected_row(explore);
+        char clock[32] = "";
+        text_add(&heading, " · ");
+        if (explore_row_has_figures(row) && i < row->plan.fault_count &&
+            !bitset_contains(row->result.skipped, i))
+            operation_append_label(&heading, experiment, plan, row->result.operations[i], language);
+        else
+            text_add(&heading, experiment->actions[plan->faults[i].action].label.in[language]);
+        explore_append_clock(&TEXT(clock), plan->faults[i].time_ns, language);
+        text_printf(&heading, tr(language, " at %s", "(%s)"), clock);
     }
     lesson_plain(to, styled, styled + heading.used);
 }
 
-static void append_caption_and_table(struct text *to, const struct model *model,
-                                     bool follows_picture)
+static void append_plain_caption(struct text *to, const struct explore_caption *caption)
+{
+    lesson_plain(to, caption->headline, caption->headline + strlen(caption->headline));
+    text_add(to, caption->detail[0] ? " " : "");
+    lesson_plain(to, caption->detail, caption->detail + strlen(caption->detail));
+    text_add(to, "\n");
+}
+
+static void append_chart_figures(struct text *to, const struct explore *explore,
+                                 enum language language)
+{
+    const struct live_row *row = explore->player.rows[0];
+    struct live_chart charts[PLOT_CHARTS];
+    int count = player_shows_row(&explore->player, row) ? explore_list_charts(explore, charts) : 0;
+    for (int i = 0; i < count; i++) {
+        char styled[2 * EXPLORE_LABEL_BYTES] = "", line[sizeof styled];
+        struct text text = TEXT(styled);
+        text_printf(&text, "%s: ", charts[i].label.in[language]);
+        live_chart_append_figure(&text, &charts[i], row, EXPLORE_LABEL_BYTES, language);
+        ui_unstyled(line, sizeof line, styled);
+        text_printf(to, "%s\n", line);
+    }
+}
+
+static void append_caption_and_table(struct text *to, const struct model *model)
 {
     struct explore_caption caption;
     if (tradeoffs_is_shown(model)) {
@@ -145,11 +178,9 @@ static void append_caption_and_table(struct text *to, const struct model *model,
         tradeoffs_append_text(to, &report);
         return;
     }
-    explore_make_caption(&caption, explore_get_state(model), follows_picture, model->language);
-    lesson_plain(to, caption.headline, caption.headline + strlen(caption.headline));
-    text_add(to, caption.detail[0] ? " " : "");
-    lesson_plain(to, caption.detail, caption.detail + strlen(caption.detail));
-    text_add(to, "\n");
+    explore_make_caption(&caption, model);
+    append_plain_caption(to, &caption);
+    append_chart_figures(to, explore_get_state(model), model->language);
     explore_append_table(to, explore_get_state(model), model->language);
 }
 
@@ -170,7 +201,7 @@ void explore_describe_screen(const struct model *model, struct text *to)
         stepper_describe_screen(model, to);
         return;
     }
-    append_caption_and_table(to, model, true);
+    append_caption_and_table(to, model);
     append_main_button(to, model);
 }
 
@@ -205,19 +236,71 @@ static void append_settings_and_faults(struct text *to, const struct model *mode
                     tr(model->language, "See the trade-offs", "트레이드오프 보기"));
 }
 
+/* Plays the selected run from its last fault, and leaves the player at the table's moment. */
+static void print_run_phases(struct model *model)
+{
+    struct explore *explore = explore_get_state(model);
+    struct player *player = &explore->player;
+    const struct explore_row *settled = explore_get_selected_row(explore);
+    struct experiment_plan plan = explore->position.plan;
+    struct explore_caption caption, previous = {0};
+    uint32_t phase_number = 0;
+    player_close(player);
+    if (!explore_row_has_figures(settled) || explore_get_current_picture(explore)->has_time_axis)
+        return;
+    plan.moment_ns = 0;
+    player_set_plans(player, explore->experiment, &plan, 1, 0);
+    player_seek(player, plan.fault_count ? plan_get_last_fault_ns(&plan) : settled->end_ns);
+    for (player_play(player, settled->end_ns); player->is_playing;
+         player_advance_clock(player, SECOND_NS)) {
+        while (player_has_work(player))
+            player_simulate_slice(player);
+        const struct live_outcome *outcome = &player->rows[0]->shown_outcome;
+        char line[2 * EXPLORE_TEXT_BYTES] = "";
+        struct text text = TEXT(line);
+        if (!player->is_playing || outcome->is_concluded || outcome->phase_number == phase_number)
+            continue;
+        phase_number = outcome->phase_number;
+        explore_make_running_caption(&caption, model);
+        explore_append_clock(&text, player->shown_ns, model->language);
+        text_add(&text, ": ");
+        append_plain_caption(&text, &caption);
+        if (strcmp(caption.headline, previous.headline) != 0)
+            fputs(line, stdout);
+        previous = caption;
+    }
+}
+
+static void append_repair_choice(struct text *to, const struct explore *explore,
+                                 enum language language)
+{
+    const struct player_offers *offers = &explore->player.offers;
+    char label[EXPLORE_LABEL_BYTES] = "";
+    if (!offers->repairs || explore_is_touring(explore))
+        return;
+    operation_append_label(&TEXT(label), explore->experiment, &explore->position.plan,
+                           offers->repair_operations[EXPERIMENT_REPAIR], language);
+    text_printf(to, "  %s  ", explore->experiment->actions[EXPERIMENT_REPAIR].key);
+    lesson_plain(to, label, label + strlen(label));
+    text_add(to, "\n");
+}
+
 static void print_explore_state(struct model *model, bool lists_choices)
 {
     struct explore *explore = explore_get_state(model);
-    char words[TABLE_BYTES] = "\n", run[LINE_BYTES] = "";
-    struct text text = {words, sizeof words, 1, false};
+    char words[TABLE_BYTES] = "", run[LINE_BYTES] = "";
+    struct text text = TEXT(words);
     while (explore_rows_simulate_time_slice(&explore->rows))
         continue;
     plan_append_settings_and_faults(&TEXT(run), explore->experiment, &explore->position.plan, ' ');
+    putchar('\n');
     if (run[0])
-        text_printf(&text, "[%s]\n", run + 1);
-    append_caption_and_table(&text, model, false);
+        printf("[%s]\n", run + 1);
+    print_run_phases(model);
+    append_caption_and_table(&text, model);
     if (lists_choices)
         append_settings_and_faults(&text, model);
+    append_repair_choice(&text, explore, model->language);
     append_main_button(&text, model);
     fputs(words, stdout);
 }
@@ -227,7 +310,7 @@ void explore_print_tradeoffs(struct model *model)
     char words[EXPLORE_TABLE_BYTES] = "";
     while (explore_rows_simulate_time_slice(&explore_get_state(model)->rows))
         continue;
-    append_caption_and_table(&TEXT(words), model, false);
+    append_caption_and_table(&TEXT(words), model);
     printf("\n%s\n", words);
 }
 
@@ -239,7 +322,12 @@ static void add_fault_at_end_of_run(struct model *model, int action)
     uint64_t time_ns = plan_get_end_ns(explore->experiment, &next.plan);
     if (explore_get_current_picture(explore)->has_time_axis)
         time_ns = 0;
-    if (time_ns <= explore->experiment->length_ns && plan_add_fault(&next.plan, action, time_ns))
+    int repaired = action == EXPERIMENT_REPAIR
+                       ? explore->player.offers.repair_operations[action].action
+                       : EXPERIMENT_NONE;
+    next.plan.moment_ns = 0;
+    if (time_ns <= experiment_get_run_length_ns(explore->experiment) &&
+        plan_insert_fault(&next.plan, (struct experiment_fault){action, repaired, time_ns}))
         explore_move_to_position(model, &next);
     else
         puts(tr(model->language, "This run has no room for another fault. Type R to start over.",
@@ -273,6 +361,7 @@ static bool apply_typed_arguments(struct model *model, const char *line)
     bool valid = language_split(&words, line, 0, &error);
     next.tab = next.tab == EXPERIMENT_NONE && experiment->control_count ? 0 : next.tab;
     next.order[0] = 0;
+    next.plan.moment_ns = 0;
     for (unsigned i = 0; valid && i < words.count; i++) {
         int control = experiment_find_control(experiment, command_word(&words, i));
         valid =
@@ -280,8 +369,10 @@ static bool apply_typed_arguments(struct model *model, const char *line)
             explore_apply_argument(&next, experiment, command_word(&words, i), &control, &error);
         next.tab = control == EXPERIMENT_NONE ? next.tab : control;
     }
-    if (valid && next.tab != EXPERIMENT_NONE && !plan_has_control(experiment, &next.plan, next.tab))
-        valid = error_set(&error, ERROR_EXPLORE_ABSENT, 0, experiment->controls[next.tab].name);
+    if (next.plan.moment_ns)
+        plan_drop_faults_after(&next.plan, next.plan.moment_ns);
+    if (valid && next.tab != EXPERIMENT_NONE)
+        valid = plan_require_control(experiment, &next.plan, next.tab, &error);
     if (valid && uses_hidden_setting_or_fault(explore, &next))
         valid = error_set(&error, ERROR_EXPLORE_HIDDEN, 0, line);
     if (error.id == ERROR_EXPLORE_WORD &&
@@ -343,11 +434,25 @@ static bool run_explore_input_line(struct model *model, const char *line)
         explore_press_main_button(model);
     else if (action != EXPERIMENT_NONE && explore_is_action_visible(explore, action))
         add_fault_at_end_of_run(model, action);
+    else if (explore->player.offers.repairs &&
+             strcmp(line, explore->experiment->actions[EXPERIMENT_REPAIR].key) == 0)
+        add_fault_at_end_of_run(model, EXPERIMENT_REPAIR);
     else if (strcmp(line, "R") == 0)
         explore_start_over(model);
     else
         return explore_run_common_command(model, line);
     return true;
+}
+
+/* No clock runs here, so the table is read after `settle`, or at the moment that a link names. */
+static void leave_live_mode(struct explore *explore)
+{
+    if (!explore->is_live)
+        return;
+    explore->is_live = false;
+    explore->position.plan.moment_ns = explore->link_moment_ns;
+    player_close(&explore->player);
+    explore_request_rows(explore);
 }
 
 enum plain_way explore_run_plain_mode(struct model *model)
@@ -356,6 +461,7 @@ enum plain_way explore_run_plain_mode(struct model *model)
     char line[LINE_BYTES];
     if (explore->stepper)
         return stepper_run_plain_mode(model);
+    leave_live_mode(explore_get_state(model));
     unsigned offers = PLAIN_AT_EXPLORE | PLAIN_TEXT |
                       (explore->host->go_next ? PLAIN_BEFORE_GUESS : 0) |
                       (explore->tour ? PLAIN_HAS_TOUR : 0) |

@@ -1,13 +1,11 @@
-/* Runs the rows in the order in which they are wanted, and samples their strips. See rows.h. */
+/* Runs the rows in the order in which they are wanted. See rows.h. */
 #include "lab/app/explore/rows.h"
 
 #include <assert.h>
 
 #include "lab/app/trials/worker.h"
-#include "lab/session/snapshot/metric_name.h"
 
-#define SAMPLE_UNIT_NS (10 * MS_NS)
-#define MAX_WORKERS    4 /* Each one keeps a world in memory. */
+#define MAX_WORKERS 4 /* Each one keeps a world in memory. */
 
 /* Each slice starts its own threads, which would cost more than a task's usual share of events. */
 #define ROW_SLICE_FACTOR 8
@@ -21,85 +19,12 @@ struct row_worker {
     struct explore_row *row;
     struct trial_worker trial;
     struct experiment_run run;
-    /* The lost writes just before each fault, and at the end. */
-    int64_t lost[EXPERIMENT_FAULTS + 1];
-    int lost_count;
 };
-
-/* --- The strip -------------------------------------------------------------------------------- */
-
-static void sample_sparkline_metric(void *user)
-{
-    struct row_worker *worker = user;
-    const struct experiment *experiment = worker->run.experiment;
-    struct explore_row *row = worker->row;
-    struct value value = {0};
-    if (row->sample_count == EXPLORE_ROW_SAMPLES)
-        return;
-    bool known =
-        session_figure(worker->run.session, experiment->probes[experiment->strip].metric, &value);
-    row->samples[row->sample_count++] = known ? value.number : 0;
-}
 
 static void record_request_end_time(void *user, const struct record *record)
 {
     if (record->what == TRACE_REQUEST_DONE || record->what == TRACE_REQUEST_FAILED)
         ((struct row_worker *)user)->row->last_request_ns = record->time_ns;
-}
-
-static int count_samples_until(const struct explore_row *row, uint64_t time_ns)
-{
-    assert(row->sample_ns > 0);
-    uint64_t count = time_ns / row->sample_ns;
-    return count < (uint64_t)row->sample_count ? (int)count : row->sample_count;
-}
-
-/* A fault that lost writes destroyed those that had piled up since the metric last fell. The strip
- * ends at the last fault, because a dead store still reports what it had at risk. */
-static void mark_lost_writes(struct row_worker *worker)
-{
-    struct explore_row *row = worker->row;
-    assert(row->plan.fault_count > 0);
-    for (int fault = 0; fault < row->plan.fault_count; fault++) {
-        int i = count_samples_until(row, row->plan.faults[fault].time_ns) - 1;
-        if (worker->lost[fault + 1] <= worker->lost[fault] || i < 0)
-            continue;
-        do
-            row->destroyed[i--] = true;
-        while (i >= 0 && row->samples[i] > 0 && row->samples[i] <= row->samples[i + 1]);
-    }
-    row->sample_count =
-        count_samples_until(row, row->plan.faults[row->plan.fault_count - 1].time_ns);
-}
-
-/* Any other metric is harmed where it is twice as bad as at any time shortly before the fault. */
-static void mark_degraded_samples(struct explore_row *row, bool more_is_better)
-{
-    int first = count_samples_until(row, row->plan.faults[0].time_ns);
-    int64_t usual = first ? row->samples[first - 1] : 0;
-    for (int i = first / 2; i < first; i++)
-        usual = (row->samples[i] < usual) == more_is_better ? row->samples[i] : usual;
-    for (int i = first; i < row->sample_count; i++)
-        row->destroyed[i] =
-            more_is_better ? row->samples[i] < usual / 2 : row->samples[i] / 2 > usual;
-}
-
-bool explore_sparkline_shows_writes_at_risk(const struct experiment *experiment)
-{
-    return experiment->strip != EXPERIMENT_NONE &&
-           (metric_name_of(experiment->probes[experiment->strip].metric).flags & METRIC_AT_RISK);
-}
-
-static void mark_samples_affected_by_fault(struct row_worker *worker)
-{
-    const struct experiment *experiment = worker->run.experiment;
-    if (experiment->strip == EXPERIMENT_NONE || !worker->row->plan.fault_count)
-        return;
-    struct metric_name metric = metric_name_of(experiment->probes[experiment->strip].metric);
-    if (explore_sparkline_shows_writes_at_risk(experiment))
-        mark_lost_writes(worker);
-    else
-        mark_degraded_samples(worker->row, metric.sense == SENSE_BENEFIT);
 }
 
 /* --- The runner's callbacks ------------------------------------------------------------------- */
@@ -122,11 +47,10 @@ static bool open_row_session(const struct experiment *experiment, struct row_wor
 {
     struct explore_row *row = worker->row;
     worker->trial = (struct trial_worker){.owner = worker,
-                                          .on_sample = sample_sparkline_metric,
+
                                           .on_record = record_request_end_time};
     struct session_options options = trial_worker_make_options(&worker->trial);
-    row->sample_ns = (row->end_ns / EXPLORE_ROW_SAMPLES / SAMPLE_UNIT_NS + 1) * SAMPLE_UNIT_NS;
-    options.sample_ns = experiment->strip == EXPERIMENT_NONE ? 0 : row->sample_ns;
+    options.sample_ns = 0;
     /* Only a second fault can make a delayed command pointless. Otherwise its error is a mistake.
      */
     if (row->plan.fault_count < 2)
@@ -142,26 +66,11 @@ static bool advance_row_run(void *table, void *state, uint64_t max_events)
     struct row_worker *worker = state;
     struct explore_row *row = worker->row;
     assert(row->state == EXPLORE_ROW_RUNNING);
-    assert(worker->lost_count <= row->plan.fault_count);
     if (!worker->run.session)
         return !open_row_session(experiment, worker);
-    /* The run pauses just before each fault, to learn which of the faults lose writes. */
-    bool is_last = worker->lost_count == row->plan.fault_count;
-    uint64_t stop_ns = is_last ? row->end_ns : row->plan.faults[worker->lost_count].time_ns;
-    bool arrived = true;
-    max_events *= ROW_SLICE_FACTOR;
-    if (is_last)
-        arrived = experiment_run_advance_to_end(&worker->run, max_events);
-    else if (stop_ns > 0)
-        arrived = experiment_run_advance(&worker->run, stop_ns - 1, max_events);
+    bool is_over = experiment_run_advance_to_end(&worker->run, max_events * ROW_SLICE_FACTOR);
     row->now_ns = session_now(worker->run.session);
-    if (!arrived)
-        return false;
-    struct value lost = {0};
-    if (experiment->strip != EXPERIMENT_NONE)
-        session_figure(worker->run.session, "world.lost", &lost);
-    worker->lost[worker->lost_count++] = lost.number;
-    return is_last || worker->run.result.error.id;
+    return is_over;
 }
 
 /* A row that is abandoned starts again from 0 s when it is wanted. */
@@ -183,8 +92,6 @@ static bool store_row_result(void *table, void *state)
     worker->row->result = worker->run.result;
     if (worker->run.result.ended_early_ns)
         worker->row->end_ns = worker->run.result.ended_early_ns;
-    if (!worker->run.result.error.id)
-        mark_samples_affected_by_fault(worker);
     worker->row->state = EXPLORE_ROW_DONE;
     release_row_worker(worker);
     return true;

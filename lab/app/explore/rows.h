@@ -1,5 +1,5 @@
 /*
- * The rows of Explore's table: one background run for each plan.
+ * The rows of a printed table and the cells of a trade-off table: one finished run for each plan.
  *
  * A row is looked up by its plan, so a result can never be shown for other settings or faults.
  */
@@ -8,7 +8,6 @@
 
 #include "lab/course/experiment/tradeoffs.h"
 
-#define EXPLORE_ROW_SAMPLES 256
 #define EXPLORE_WANTED_ROWS TRADEOFFS_CELLS
 #define EXPLORE_CACHED_ROWS 48
 
@@ -19,11 +18,7 @@ struct explore_row {
     uint64_t now_ns, end_ns;
     struct experiment_result result;
     uint64_t last_request_ns; /* When the last HTTP request ended, or 0. */
-    /* The strip. Sample i was taken at (i + 1) * sample_ns. */
-    uint64_t sample_ns;
-    int sample_count;
-    int64_t samples[EXPLORE_ROW_SAMPLES];
-    bool destroyed[EXPLORE_ROW_SAMPLES]; /* A fault destroyed what the sample counts. */
+    bool is_live;             /* The result describes `now_ns` of a run that goes on. */
 };
 
 /* Zeroed, it is empty. */
@@ -47,9 +42,6 @@ bool explore_has_unfinished_table_rows(const struct explore_rows *rows);
 /* Does a few milliseconds of work, and returns false if all requested rows were done already. */
 bool explore_rows_simulate_time_slice(struct explore_rows *rows);
 void explore_rows_clear(struct explore_rows *rows);
-
-/* Whether the strip counts writes at risk, of which red marks those that a fault destroyed. */
-bool explore_sparkline_shows_writes_at_risk(const struct experiment *experiment);
 
 static inline bool explore_row_has_figures(const struct explore_row *row)
 {

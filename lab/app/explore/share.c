@@ -5,68 +5,37 @@
 
 #include "lab/app/chat/for_chat.h"
 #include "lab/app/clock/drive.h"
+#include "lab/app/explore/arguments.h"
 #include "lab/app/explore/explore.h"
 #include "lab/app/explore/stepper/stepper.h"
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/pictures/sandbox_view.h"
 #include "lab/base/words/markdown.h"
 
-#define ORDER_WORD "order="
-
-bool explore_apply_argument(struct explore_position *position, const struct experiment *experiment,
-                            const char *word, int *control, struct error *error)
+struct experiment_plan explore_make_shown_plan(const struct explore *explore)
 {
-    *control = EXPERIMENT_NONE;
-    if (!experiment_is_stepper(experiment))
-        return plan_apply_setting_or_fault(experiment, &position->plan, word, control, error);
-    if (strncmp(word, ORDER_WORD, strlen(ORDER_WORD)) == 0)
-        return experiment_parse_execution_order(experiment, word + strlen(ORDER_WORD),
-                                                position->order, error);
-    if (strchr(word, '@'))
-        return error_set(error, ERROR_RACE_UNSUPPORTED, 0, word);
-    return plan_apply_setting_or_fault(experiment, &position->plan, word, control, error);
+    const struct player *player = &explore->player;
+    struct experiment_plan plan = explore->position.plan;
+    if (!explore->is_live || (player->is_clip && player_has_ended(player)))
+        return plan;
+    plan.moment_ns =
+        player->is_seeking && !player->is_skipping ? player->clock_ns : player->shown_ns;
+    plan_drop_faults_after(&plan, plan.moment_ns);
+    return plan;
 }
 
 static void append_position_arguments(struct text *to, const struct explore *explore,
-                                      char separator)
+                                      struct experiment_plan plan, char separator)
 {
-    plan_append_settings_and_faults(to, explore->experiment, &explore->position.plan, separator);
+    plan_append_settings_and_faults(to, explore->experiment, &plan, separator);
     if (!explore->position.order[0] || explore->position.uses_edits)
         return;
-    text_printf(to, "%c" ORDER_WORD, separator);
+    text_printf(to, "%c" EXPLORE_ORDER_WORD, separator);
     stepper_append_execution_order(to, explore->position.order);
 }
 
-bool explore_parse_position(struct explore_position *position, const struct experiment *experiment,
-                            const char *const *words, int count, const char *compared,
-                            struct error *error)
-{
-    uint32_t chosen = 0;
-    *position = (struct explore_position){.plan = experiment->defaults,
-                                          .tab = experiment->control_count ? 0 : EXPERIMENT_NONE,
-                                          .stop = EXPERIMENT_NONE};
-    for (int i = 0, control; i < count; i++) {
-        if (!explore_apply_argument(position, experiment, words[i], &control, error))
-            return false;
-        chosen |= control == EXPERIMENT_NONE ? 0 : bitset_make_single(control);
-    }
-    if (compared && (position->tab = plan_parse_control_name(experiment, compared, error)) < 0)
-        return false;
-    /* A setting that is named but would have no effect brings the value that it depends on. */
-    const struct experiment_plan named = position->plan;
-    for (int i = 0; i < experiment->control_count; i++)
-        if (i == position->tab || bitset_contains(chosen, i))
-            plan_adjust_to_meet_filter(experiment, &position->plan, &experiment->controls[i].when);
-    for (int i = 0; i < experiment->control_count; i++)
-        if (bitset_contains(chosen, i))
-            position->plan.values[i] = named.values[i];
-    if (position->tab != EXPERIMENT_NONE &&
-        !plan_has_control(experiment, &position->plan, position->tab))
-        return error_set(error, ERROR_EXPLORE_ABSENT, 0, experiment->controls[position->tab].name);
-    return true;
-}
-
-bool explore_append_url_parameters(struct text *to, const struct explore *explore)
+static bool append_plan_address(struct text *to, const struct explore *explore,
+                                struct experiment_plan plan)
 {
     const struct experiment *experiment = explore->experiment;
     if (!experiment->is_built_in)
@@ -76,10 +45,16 @@ bool explore_append_url_parameters(struct text *to, const struct explore *explor
         text_add(to, "&step=" TRADEOFFS_STEP);
         return true;
     }
-    append_position_arguments(to, explore, ',');
+    append_position_arguments(to, explore, plan, ',');
     if (explore->position.tab > 0)
         text_printf(to, "&compare=%s", experiment->controls[explore->position.tab].name);
     return true;
+}
+
+/* The browser's address has no moment, because it would change with every frame. */
+bool explore_append_url_parameters(struct text *to, const struct explore *explore)
+{
+    return append_plan_address(to, explore, explore->position.plan);
 }
 
 static void append_shell_quoted_path(struct text *to, const char *word)
@@ -101,13 +76,13 @@ static void append_explore_file_command(struct text *to, const struct explore *e
     if (tradeoffs_is_open(explore))
         text_add(to, " --tradeoffs");
     else
-        append_position_arguments(to, explore, ' ');
+        append_position_arguments(to, explore, explore_make_shown_plan(explore), ' ');
 }
 
 bool explore_append_link(struct text *to, const struct explore *explore)
 {
     char address[2 * PLACE_BYTES] = "";
-    if (explore_append_url_parameters(&TEXT(address), explore))
+    if (append_plan_address(&TEXT(address), explore, explore_make_shown_plan(explore)))
         return for_chat_append_link(to, address);
     append_explore_file_command(to, explore);
     return false;
@@ -127,7 +102,7 @@ void explore_copy_link(struct model *model)
                       explore->position.edits);
         return;
     }
-    if (explore_append_url_parameters(&text, explore)) {
+    if (append_plan_address(&text, explore, explore_make_shown_plan(explore))) {
         for_chat_link(model,
                       tr(model->language, "This opens the same settings and faults.",
                          "같은 설정과 장애로 실험을 엽니다."),
@@ -149,7 +124,13 @@ void explore_append_markdown(struct text *to, const struct explore *explore, enu
         tradeoffs_make_report(&report, explore, language);
         tradeoffs_append_markdown(to, &report);
     } else {
-        explore_append_heading(&TEXT(words), explore, language);
+        struct text heading = TEXT(words);
+        uint64_t moment_ns = explore_make_shown_plan(explore).moment_ns;
+        char clock[32] = "";
+        explore_append_heading(&heading, explore, language);
+        explore_append_clock(&TEXT(clock), moment_ns, language);
+        if (moment_ns)
+            text_printf(&heading, tr(language, " · Figures at %s", " · %s 시점의 수치"), clock);
         text_add(to, "## ");
         markdown_escape(to, explore->experiment->title.in[language], MARKDOWN_HEADING);
         text_add(to, "\n\n");
@@ -203,9 +184,15 @@ static struct kept_picture capture_picture_for_sandbox(const struct model *model
 void explore_open_sandbox(struct model *model)
 {
     struct explore *explore = explore_get_state(model);
-    const struct experiment_result result = {.skipped = explore_get_skipped_faults(explore)};
-    char *script = experiment_make_script(explore->experiment, &explore->position.plan, &result);
-    uint64_t clock_ns = playback_get_clock_ns(&explore->playback);
+    /* Only a run knows the roles of its faults, so the sandbox gets those that have happened. */
+    const struct experiment_run *run = &explore->player.rows[0]->run;
+    struct experiment_plan plan = run->plan;
+    struct experiment_result result = run->result;
+    result.known = result.ended_early_ns = 0;
+    plan.fault_count = run->next_fault;
+    char *script = experiment_make_script(explore->experiment, &plan, &result);
+    uint64_t clock_ns =
+        run->plan.fault_count ? explore->player.rows[0]->reached_ns : explore->player.clock_ns;
     const struct kept_picture kept = capture_picture_for_sandbox(model);
     explore_suspend(model);
     explore->host->open_sandbox(model, explore->experiment->path, script);

@@ -29,9 +29,31 @@ static int make_run_plan_per_setting_value(struct experiment_plan *plans,
     return count;
 }
 
+/* A tab may change the picture without a replay, so all the pictures' needs are recorded. */
+static unsigned get_picture_record_flags(const struct explore *explore)
+{
+    unsigned records = explore->tour ? picture_named(explore->tour->view)->records : 0;
+    for (int i = 0; i < explore->experiment->view_count; i++)
+        records |= picture_named(explore->experiment->views[i].name)->records;
+    return records;
+}
+
+/* A picture with a time axis needs the length of that axis in advance, from a finished run. */
+static void update_clip_length(struct explore *explore)
+{
+    const struct explore_row *row = explore_rows_find(&explore->rows, &explore->position.plan);
+    explore->player.clip_ns = 0;
+    if (explore->player.is_clip && row && row->state == EXPLORE_ROW_DONE)
+        explore->player.clip_ns = row->last_request_ns ? row->last_request_ns : row->end_ns;
+}
+
 void explore_request_rows(struct explore *explore)
 {
     if (tradeoffs_is_open(explore)) {
+        /* The table's runs need the memory of the other rows. */
+        if (explore->is_live)
+            player_set_plans(&explore->player, explore->experiment, &explore->position.plan, 1,
+                             get_picture_record_flags(explore));
         tradeoffs_request_rows(explore);
         return;
     }
@@ -42,63 +64,19 @@ void explore_request_rows(struct explore *explore)
     if (tab != EXPERIMENT_NONE && stop && stop->tab != EXPERIMENT_NONE)
         count += make_run_plan_per_setting_value(plans + count, explore, stop->tab,
                                                  stop->shown.values[stop->tab]);
-    /* The rows that a tour has not reached yet keep the picture's scale steady. */
+    /* The rows that a tour has not reached yet run too, so that they appear at once. */
     if (tab != EXPERIMENT_NONE)
         count += make_run_plan_per_setting_value(
             plans + count, explore, tab,
             ~(uint32_t)(explore->hidden.values[tab] | explore->experiment->unlisted.values[tab]));
-    bool needs_rows = !explore->is_preview || explore_get_current_picture(explore)->has_time_axis ||
-                      plans[0].fault_count || plan_has_ending(explore->experiment, &plans[0]);
-    explore_rows_queue_simulations(&explore->rows, explore->experiment, plans,
-                                   needs_rows ? count : 0);
-}
-
-/* --- The live run ----------------------------------------------------------------------------- */
-
-/* A tab may change the picture without a replay, so all the pictures' needs are recorded. */
-static unsigned get_picture_record_flags(const struct explore *explore)
-{
-    unsigned records = explore->tour ? picture_named(explore->tour->view)->records : 0;
-    for (int i = 0; i < explore->experiment->view_count; i++)
-        records |= picture_named(explore->experiment->views[i].name)->records;
-    return records;
-}
-
-/* Without a fault, the replay catches up with `clock_ns`, or skips the warm-up if that is 0. */
-static void replay_plan(struct explore *explore, uint64_t clock_ns)
-{
-    const struct experiment *experiment = explore->experiment;
-    const struct experiment_plan *plan = &explore->position.plan;
-    const struct experiment_stop *stop = explore_get_tour_stop(explore);
-    bool is_clip = explore_get_current_picture(explore)->has_time_axis;
-    bool has_ending = plan_has_ending(experiment, plan);
-    bool skips_warm_up = !is_clip && !plan->fault_count && !clock_ns && !has_ending;
-    uint64_t hidden_ns = skips_warm_up ? plan_get_warm_up_ns(experiment, plan) : 0;
-    uint64_t sweep_ns = has_ending ? 0 : min_u64(clock_ns, experiment->length_ns);
-    if (plan->fault_count) {
-        sweep_ns = plan->faults[0].time_ns;
-    } else if (stop && stop->moment_ns != TIME_NEVER) {
-        sweep_ns = stop->moment_ns;
-        hidden_ns = min_u64(hidden_ns, sweep_ns);
+    if (explore->is_live) {
+        explore->player.is_clip = explore_get_current_picture(explore)->has_time_axis;
+        player_set_plans(&explore->player, explore->experiment, plans, count,
+                         get_picture_record_flags(explore));
+        count = explore->player.is_clip;
     }
-    explore->plays_on = false;
-    playback_restart(&explore->playback, experiment, plan, get_picture_record_flags(explore),
-                     hidden_ns);
-    if (!is_clip)
-        playback_fast_forward(&explore->playback, sweep_ns);
-}
-
-/* Whether the plan only adds faults that the live run has not passed yet. */
-static bool can_continue_live_run(const struct explore *explore, const struct experiment_plan *plan)
-{
-    const struct playback *playback = &explore->playback;
-    struct experiment_plan earlier = *plan;
-    if (plan->fault_count <= playback->plan.fault_count ||
-        explore_get_current_picture(explore)->has_time_axis)
-        return false;
-    earlier.fault_count = playback->plan.fault_count;
-    return plan_equals(explore->experiment, &earlier, &playback->plan) &&
-           plan->faults[earlier.fault_count].time_ns >= playback_get_clock_ns(playback);
+    explore_rows_queue_simulations(&explore->rows, explore->experiment, plans, count);
+    update_clip_length(explore);
 }
 
 /* --- Moving ----------------------------------------------------------------------------------- */
@@ -123,52 +101,37 @@ static void apply_state_to_stepper(struct model *model, const struct explore_pos
     model->redraw = true;
 }
 
-static void apply_state_to_playback(struct model *model, const struct explore_position *position,
-                                    uint64_t clock_ns)
+static void apply_state_to_rows(struct model *model, const struct explore_position *position,
+                                bool keeps_clock)
 {
     struct explore *explore = explore_get_state(model);
-    struct playback *playback = &explore->playback;
-    const struct explore_row *row = explore_get_selected_row(explore);
-    /* The picture compares with the previous run only if the table still shows that run. */
-    struct experiment_plan other = position->plan;
-    if (position->tab != EXPERIMENT_NONE)
-        other.values[position->tab] = explore->position.plan.values[position->tab];
-    bool stays_in_table = plan_equals(explore->experiment, &other, &explore->position.plan);
-    uint64_t span_ns = stays_in_table && explore_row_has_figures(row) ? row->last_request_ns : 0;
-    uint64_t old_stop_ns = explore_choose_playback_course(explore).stop_ns;
-    bool was_clip = explore_get_current_picture(explore)->has_time_axis;
-    const struct experiment_plan *plan = &explore->position.plan;
+    const struct explore_position previous = explore->position;
+    bool was_clip = explore->player.is_clip;
     assert(plan_has_all_typed_numbers(explore->experiment, &position->plan));
+    if (!plan_equals(explore->experiment, &position->plan, &previous.plan)) {
+        /* The picture compares with the previous run only if the table still shows that run. */
+        struct experiment_plan other = position->plan;
+        if (position->tab != EXPERIMENT_NONE)
+            other.values[position->tab] = previous.plan.values[position->tab];
+        explore->previous_span_ns =
+            plan_equals(explore->experiment, &other, &previous.plan) ? explore->player.clip_ns : 0;
+        explore->selected = 0;
+    }
     explore->position = *position;
     ensure_visible_tab_selected(explore);
     explore_request_rows(explore);
+    if (explore->is_live)
+        explore_follow_position(explore, &previous, was_clip, keeps_clock);
     model->redraw = true;
-    if (plan_equals(explore->experiment, plan, &playback->plan) &&
-        was_clip == explore_get_current_picture(explore)->has_time_axis) {
-        /* Another tab or stop may describe another moment of the same run. */
-        if (explore_choose_playback_course(explore).stop_ns != old_stop_ns)
-            replay_plan(explore, 0);
-        return;
-    }
-    explore->previous_span_ns = span_ns;
-    explore->selected = 0;
-    if (can_continue_live_run(explore, plan)) {
-        uint64_t fault_ns = plan->faults[playback->plan.fault_count].time_ns;
-        explore->plays_on = false;
-        playback_continue(playback, plan);
-        playback_fast_forward(playback, fault_ns);
-    } else {
-        replay_plan(explore, clock_ns);
-    }
 }
 
 static void apply_explore_state(struct model *model, const struct explore_position *position,
-                                uint64_t clock_ns)
+                                bool keeps_clock)
 {
     if (explore_get_state(model)->stepper)
         apply_state_to_stepper(model, position);
     else
-        apply_state_to_playback(model, position, clock_ns);
+        apply_state_to_rows(model, position, keeps_clock);
 }
 
 static struct explore_position get_tour_stop_position(const struct explore *explore, int stop)
@@ -185,10 +148,12 @@ static void push_undo_position(struct explore *explore)
     if (explore->undo_count == EXPLORE_UNDO_DEPTH)
         memmove(explore->undo, explore->undo + 1,
                 (size_t)--explore->undo_count * sizeof *explore->undo);
+    explore->position.clock_ns = explore->player.clock_ns;
     explore->undo[explore->undo_count++] = explore->position;
 }
 
-void explore_move_to_position(struct model *model, const struct explore_position *position)
+static void move_with_undo(struct model *model, const struct explore_position *position,
+                           bool keeps_clock)
 {
     struct explore *explore = explore_get_state(model);
     struct explore_position next = *position;
@@ -197,19 +162,38 @@ void explore_move_to_position(struct model *model, const struct explore_position
         !plan_equals(explore->experiment, &next.plan, &explore->tour->stops[next.stop].plan) &&
         plan_equals(explore->experiment, &next.plan, &explore->tour->stops[next.stop + 1].plan))
         next = get_tour_stop_position(explore, next.stop + 1);
-    bool drops_faults = explore->position.plan.fault_count && !next.plan.fault_count;
     push_undo_position(explore);
-    apply_explore_state(model, &next, drops_faults ? 0 : playback_get_clock_ns(&explore->playback));
+    apply_explore_state(model, &next, keeps_clock);
 }
 
-void explore_choose_value(struct model *model, int value)
+void explore_move_to_position(struct model *model, const struct explore_position *position)
+{
+    move_with_undo(model, position, false);
+}
+
+void explore_choose_row(struct model *model, const struct explore_position *position)
+{
+    move_with_undo(model, position, true);
+}
+
+static void move_to_value(struct model *model, int value, bool keeps_clock)
 {
     struct explore_position next = explore_get_state(model)->position;
     assert(next.tab != EXPERIMENT_NONE);
     assert(value >= 0 &&
            value < explore_get_state(model)->experiment->controls[next.tab].value_count);
     next.plan.values[next.tab] = (uint8_t)value;
-    explore_move_to_position(model, &next);
+    move_with_undo(model, &next, keeps_clock);
+}
+
+void explore_choose_value(struct model *model, int value)
+{
+    move_to_value(model, value, true);
+}
+
+void explore_replay_with_value(struct model *model, int value)
+{
+    move_to_value(model, value, false);
 }
 
 void explore_select_tab(struct model *model, int tab)
@@ -217,27 +201,31 @@ void explore_select_tab(struct model *model, int tab)
     struct explore_position next = explore_get_state(model)->position;
     assert(tab >= 0 && tab < explore_get_state(model)->experiment->control_count);
     next.tab = tab;
-    apply_explore_state(model, &next, playback_get_clock_ns(&explore_get_state(model)->playback));
+    apply_explore_state(model, &next, true);
 }
 
-void explore_add_fault(struct model *model, int action)
+void explore_add_fault(struct model *model, int action, int repaired)
 {
     struct explore *explore = explore_get_state(model);
+    struct player *player = &explore->player;
     struct explore_position next = explore->position;
-    bool is_clip = explore_get_current_picture(explore)->has_time_axis;
-    uint64_t step_ns = is_clip || explore->experiment->speed < 1000 ? MS_NS : PLAYBACK_STEP_NS;
-    uint64_t time_ns = playback_get_clock_ns(&explore->playback);
-    time_ns = min_u64((time_ns + step_ns - 1) / step_ns * step_ns, explore->experiment->length_ns);
+    uint64_t time_ns = player_round_time(
+        player, player->is_skipping ? live_row_get_time_ns(player->rows[0]) : player->clock_ns);
+    plan_drop_faults_after(&next.plan, time_ns);
     /* After the last request, a fault would have no effect, so it opens the replay instead. */
-    if (is_clip && !explore->playback.is_playing && time_ns >= explore_get_timeline_end_ns(explore))
+    if (player->is_clip && player->clock_ns >= player->clip_ns)
         time_ns = 0;
-    if (plan_add_fault(&next.plan, action, time_ns))
-        explore_move_to_position(model, &next);
+    if (!plan_insert_fault(&next.plan, (struct experiment_fault){action, repaired, time_ns}))
+        return;
+    move_with_undo(model, &next, true);
+    explore_move_clock(explore, time_ns);
+    player_play(player, player->pause_ns);
 }
 
 void explore_replay(struct model *model)
 {
-    replay_plan(explore_get_state(model), 0);
+    if (explore_get_state(model)->is_live)
+        explore_restart_clock(explore_get_state(model));
 }
 
 void explore_start_over(struct model *model)
@@ -245,48 +233,31 @@ void explore_start_over(struct model *model)
     struct explore *explore = explore_get_state(model);
     struct explore_position next = explore->position;
     next.plan.fault_count = 0;
-    if (explore->position.plan.fault_count)
+    next.plan.moment_ns = explore->player.limit_ns = 0;
+    if (!plan_equals(explore->experiment, &next.plan, &explore->position.plan))
         explore_move_to_position(model, &next);
     else
-        replay_plan(explore, 0);
+        explore_replay(model);
 }
 
 /* Without its fault, the run continues from the moment at which that fault had happened. */
 void explore_undo(struct model *model)
 {
     struct explore *explore = explore_get_state(model);
-    const struct experiment_plan *plan = &explore->position.plan;
     if (!explore->undo_count)
         return;
     const struct explore_position previous = explore->undo[--explore->undo_count];
-    apply_explore_state(model, &previous,
-                        plan->fault_count ? plan->faults[0].time_ns
-                                          : playback_get_clock_ns(&explore->playback));
+    bool keeps_clock = plan_has_same_faults(&previous.plan, &explore->position.plan) &&
+                       previous.stop == explore->position.stop;
+    apply_explore_state(model, &previous, true);
+    if (explore->is_live && !keeps_clock && !explore->player.is_clip)
+        explore_move_clock(explore, previous.clock_ns);
 }
 
 void explore_go_to_tour_stop(struct model *model, int stop)
 {
     const struct explore_position position = get_tour_stop_position(explore_get_state(model), stop);
     explore_move_to_position(model, &position);
-}
-
-void explore_toggle_playback(struct model *model)
-{
-    struct explore *explore = explore_get_state(model);
-    struct playback *playback = &explore->playback;
-    uint64_t stop_ns = explore_choose_playback_course(explore).stop_ns,
-             clock_ns = playback_get_clock_ns(playback);
-    if (playback->is_playing) {
-        playback->is_playing = false;
-        playback->frame_is_due = true;
-        return;
-    }
-    explore->plays_on |= playback->shows_worst || clock_ns >= stop_ns;
-    if (clock_ns >= explore_choose_playback_course(explore).stop_ns ||
-        playback->run.result.error.id)
-        replay_plan(explore, 0);
-    else
-        playback_continue(playback, &explore->position.plan);
 }
 
 /* --- Opening and closing ---------------------------------------------------------------------- */
@@ -296,11 +267,30 @@ void explore_close(struct model *model)
     struct explore *explore = explore_get_state(model);
     if (!explore->experiment)
         return;
-    playback_close(&explore->playback);
+    player_close(&explore->player);
     explore_rows_clear(&explore->rows);
     stepper_close(explore);
     experiment_free(explore->experiment);
     memset(explore, 0, sizeof *explore);
+}
+
+/* A link pauses where its figures were read, which is after `settle` unless it names a moment. */
+static void start_live_run(struct explore *explore)
+{
+    struct experiment_plan *plan = &explore->position.plan;
+    struct player *player = &explore->player;
+    explore->link_moment_ns = plan->moment_ns;
+    explore->is_live = true;
+    plan->moment_ns = 0;
+    explore_request_rows(explore);
+    explore_restart_clock(explore);
+    if (explore->link_moment_ns) {
+        player_seek(player, explore->link_moment_ns);
+        player->is_playing = false;
+    } else if (player_awaits_result(player) &&
+               !plan_equals(explore->experiment, plan, &explore->experiment->defaults)) {
+        player_play(player, min_u64(player->pause_ns, PLAYER_PAUSE_WHEN_SETTLED));
+    }
 }
 
 void explore_open(struct model *model, struct experiment *experiment,
@@ -324,14 +314,14 @@ void explore_open(struct model *model, struct experiment *experiment,
         stepper_sync_with_explore_state(explore, true);
         return;
     }
-    explore_request_rows(explore);
-    replay_plan(explore, 0);
+    start_live_run(explore);
 }
 
 void explore_suspend(struct model *model)
 {
     struct explore *explore = explore_get_state(model);
-    playback_close(&explore->playback);
+    explore->position.clock_ns = explore->player.shown_ns;
+    player_close(&explore->player);
     explore_rows_clear(&explore->rows);
     explore->is_suspended = true;
 }
@@ -343,7 +333,10 @@ bool explore_resume(struct model *model)
         return false;
     explore->is_suspended = false;
     explore_request_rows(explore);
-    replay_plan(explore, 0);
+    if (explore->is_live) {
+        explore_move_clock(explore, explore->position.clock_ns);
+        player_play(&explore->player, explore->player.pause_ns);
+    }
     return true;
 }
 
@@ -365,8 +358,12 @@ void explore_enter_preview_mode(struct model *model)
 
 bool explore_is_computing(const struct explore *explore)
 {
-    return explore->stepper ? order_rows_have_unfinished_search(&explore->stepper->rows)
-                            : explore_has_unfinished_table_rows(&explore->rows);
+    if (explore->stepper)
+        return order_rows_have_unfinished_search(&explore->stepper->rows);
+    if (explore_has_unfinished_table_rows(&explore->rows))
+        return true;
+    return explore->is_live && !tradeoffs_is_open(explore) &&
+           !player_shows_all_rows(&explore->player);
 }
 
 /* --- The clock -------------------------------------------------------------------------------- */
@@ -379,9 +376,15 @@ static bool needs_animation_frames(const struct model *model)
     if (tradeoffs_is_open(explore))
         return explore_is_shown(model) && explore_is_computing(explore);
     return explore_is_shown(model) &&
-           (explore->playback.is_playing || explore->playback.frame_is_due ||
-            playback_is_behind_clock(&explore->playback) ||
-            explore_has_unfinished_table_rows(&explore->rows));
+           ((explore->player.is_playing && model->overlay == OVERLAY_NONE) ||
+            player_has_work(&explore->player) || explore_has_unfinished_table_rows(&explore->rows));
+}
+
+/* A key of the menu closes it before the key acts, so the component outlasts it by one key. */
+static void forget_closed_menu(struct model *model)
+{
+    if (model->overlay != OVERLAY_MENU)
+        explore_get_state(model)->menu_component = 0;
 }
 
 static void advance_explore_clock(struct model *model, uint64_t elapsed_ns)
@@ -394,11 +397,11 @@ static void advance_explore_clock(struct model *model, uint64_t elapsed_ns)
         model->redraw |= stepper_advance_autoplay(explore, elapsed_ns);
         return;
     }
-    const struct playback_course course = explore_choose_playback_course(explore);
-    model->redraw |= playback_advance_clock(&explore->playback, &course, elapsed_ns);
+    /* An outage would otherwise pass unseen behind the help. */
+    if (model->overlay == OVERLAY_NONE)
+        model->redraw |= player_advance_clock(&explore->player, elapsed_ns);
 }
 
-/* The picture and the table take turns, so that a heavy run of one does not stall the other. */
 static bool run_simulation_slice(struct model *model)
 {
     struct explore *explore = explore_get_state(model);
@@ -412,21 +415,17 @@ static bool run_simulation_slice(struct model *model)
         model->redraw |= explore_rows_simulate_time_slice(&explore->rows);
         return explore_is_computing(explore);
     }
-    explore->rows_had_turn =
-        !explore->rows_had_turn && explore_rows_simulate_time_slice(&explore->rows);
-    if (explore->rows_had_turn) {
-        model->redraw = true;
-    } else {
-        const struct playback_course course = explore_choose_playback_course(explore);
-        model->redraw |= playback_simulate_slice(&explore->playback, &course);
-    }
-    return explore->rows_had_turn || playback_is_behind_clock(&explore->playback) ||
-           explore_has_unfinished_table_rows(&explore->rows);
+    if (explore_rows_simulate_time_slice(&explore->rows))
+        update_clip_length(explore);
+    else
+        model->redraw |= player_simulate_slice(&explore->player);
+    return player_has_work(&explore->player) || explore_has_unfinished_table_rows(&explore->rows);
 }
 
 const struct listener explore_listener = {.left = explore_close,
                                           .released = explore_close,
                                           .closed = close_explore_screen_unless_suspended,
                                           .moves = needs_animation_frames,
+                                          .tick = forget_closed_menu,
                                           .time = advance_explore_clock,
                                           .work = run_simulation_slice};

@@ -1,10 +1,9 @@
-/* The sentences, labels and figures of Explore, all taken from the rows. */
+/* The labels and figures of Explore, all taken from the rows. */
 #include "lab/app/explore/explore.h"
 #include "lab/app/explore/stepper/stepper.h"
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/numbers/figures.h"
 #include "lab/app/pictures/picture.h"
-#include "lab/course/experiment/headline.h"
 
 #define HANGUL_FIRST  0xAC00
 #define HANGUL_LAST   0xD7A3
@@ -13,6 +12,25 @@
 
 /* --- Figures and labels ----------------------------------------------------------------------- */
 
+void explore_append_clock(struct text *to, uint64_t time_ns, enum language language)
+{
+    uint64_t tenths = time_ns / (100 * MS_NS);
+    text_printf(to, tr(language, "%u.%u s", "%u.%u초"), (unsigned)(tenths / 10),
+                (unsigned)(tenths % 10));
+}
+
+void explore_append_metric_value(struct text *to, unsigned metric_flags, struct value value,
+                                 enum language language)
+{
+    value = figures_round_time(metric_flags, value);
+    if (value.unit != UNIT_SIZE)
+        figures_add_result(to, &value, language);
+    else if (metric_flags & METRIC_HEAP)
+        figures_add_binary_size(to, value.number);
+    else
+        figures_add_rounded_size(to, value.number);
+}
+
 void explore_append_figure(struct text *to, const struct experiment *experiment,
                            const struct explore_row *row, int probe, enum language language)
 {
@@ -20,18 +38,14 @@ void explore_append_figure(struct text *to, const struct experiment *experiment,
         text_add(to, "-");
         return;
     }
-    unsigned flags = metric_name_of(experiment->probes[probe].metric).flags;
-    struct value value = figures_round_time(flags, row->result.figures[probe]);
-    if (experiment_result_is_still_down(&row->result, probe)) {
-        char amount[EXPLORE_LABEL_BYTES] = "";
-        figures_add_result(&TEXT(amount), &value, language);
+    char amount[EXPLORE_LABEL_BYTES] = "";
+    explore_append_metric_value(&TEXT(amount),
+                                metric_name_of(experiment->probes[probe].metric).flags,
+                                row->result.figures[probe], language);
+    if (experiment_result_is_still_down(&row->result, probe) && !row->is_live)
         text_printf(to, tr(language, "over %s", "%s 이상"), amount);
-    } else if (value.unit != UNIT_SIZE)
-        figures_add_result(to, &value, language);
-    else if (flags & METRIC_HEAP)
-        figures_add_binary_size(to, value.number);
     else
-        figures_add_rounded_size(to, value.number);
+        text_add(to, amount);
 }
 
 void explore_append_measure(struct text *to, const struct experiment *experiment,
@@ -44,7 +58,10 @@ void explore_append_measure(struct text *to, const struct experiment *experiment
         return;
     }
     explore_append_figure(&TEXT(figure), experiment, row, measure->probe, language);
-    if (measure->is_limit && !row->result.ended_early_ns && plan_has_ending(experiment, &row->plan))
+    if (row->is_live && experiment_result_is_still_down(&row->result, measure->probe))
+        text_printf(to, tr(language, "%s+", "%s째"), figure);
+    else if (measure->is_limit && !row->is_live && !row->result.ended_early_ns &&
+             plan_has_ending(experiment, &row->plan))
         text_printf(to, tr(language, "over %s", "%s 이상"), figure);
     else
         text_add(to, figure);
@@ -117,8 +134,7 @@ void explore_append_step_label(struct text *to, const struct explore *explore,
         break;
     case EXPLORE_NEXT_FAULT:
     case EXPLORE_SCENE_FAULT:
-        text_add(to,
-                 experiment->actions[explore_get_step_action(explore, step)].label.in[language]);
+        explore_append_action_label(to, explore, explore_get_step_action(explore, step), language);
         break;
     case EXPLORE_NEXT_VALUE:
         append_replay_label(to, explore, step.index, language);
@@ -129,7 +145,16 @@ void explore_append_step_label(struct text *to, const struct explore *explore,
         break;
     case EXPLORE_NEXT_SCENE:
     case EXPLORE_JOIN_SCENE:
+        /* A scene replaces the faults so far, unlike a fault's own button, which may read alike. */
+        if (explore->position.plan.fault_count || experiment->scenes[step.index].plan.fault_count)
+            text_add(to, tr(language, "Replay: ", "다시 실행: "));
         text_add(to, experiment->scenes[step.index].button.in[language]);
+        break;
+    case EXPLORE_SKIP_TO_RESULT:
+        text_add(to, tr(language, "Skip to the result", "결과로 건너뛰기"));
+        break;
+    case EXPLORE_START_OVER:
+        text_add(to, tr(language, "Start over", "처음부터"));
         break;
     case EXPLORE_SHOW_TRADEOFFS:
         text_add(to, explore->tradeoffs.state == TRADEOFFS_WATCHED
@@ -154,195 +179,4 @@ void explore_append_main_button_label(struct text *to, const struct explore *exp
         text_add(to, tradeoffs_get_main_button_label(explore, language));
     else
         explore_append_step_label(to, explore, explore_get_next_step(explore), language);
-}
-
-/* --- The caption ------------------------------------------------------------------------------ */
-
-struct caption_source {
-    const struct explore *explore;
-    const struct experiment_plan *plan;
-    int tab; /* The control whose rows a placeholder may name. */
-    enum language language;
-    bool lacks_row; /* A figure is not known yet. */
-};
-
-static bool expand_caption_placeholder(void *user, const char *placeholder, struct text *to)
-{
-    struct caption_source *source = user;
-    const struct experiment *experiment = source->explore->experiment;
-    struct experiment_plan plan = *source->plan;
-    const char *colon = strchr(placeholder, ':');
-    int control = experiment_find_control(experiment, placeholder);
-    if (control != EXPERIMENT_NONE) {
-        explore_append_value_label(to, experiment, &plan, control, plan.values[control],
-                                   source->language);
-        return true;
-    }
-    if (colon) {
-        char name[NAME_BYTES] = "";
-        text_add_bytes(&TEXT(name), placeholder, (size_t)(colon - placeholder));
-        plan.values[source->tab] =
-            (uint8_t)experiment_find_value(&experiment->controls[source->tab], name);
-    }
-    const struct explore_row *row = explore_rows_find(&source->explore->rows, &plan);
-    source->lacks_row |= row && row->state != EXPLORE_ROW_DONE;
-    explore_append_figure(
-        to, experiment, row,
-        experiment_find_measured_metric(experiment, colon ? colon + 1 : placeholder),
-        source->language);
-    return true;
-}
-
-/* Returns false if the text quotes a row that is still running. */
-static bool fill_caption(struct explore_caption *caption, struct caption_source source,
-                         const struct experiment_text *text)
-{
-    lesson_prose(&TEXT_CLEARED(caption->headline), text->headline.in[source.language],
-                 expand_caption_placeholder, &source);
-    lesson_prose(&TEXT_CLEARED(caption->detail), text->detail.in[source.language],
-                 expand_caption_placeholder, &source);
-    return !source.lacks_row;
-}
-
-const struct experiment_headline *explore_find_headline(const struct explore *explore,
-                                                        const struct explore_row *row)
-{
-    return headline_find(explore->experiment, &row->plan, &row->result, explore->position.tab);
-}
-
-static void append_fault_labels(struct text *to, const struct experiment *experiment,
-                                const char *keys, enum language language)
-{
-    size_t count = strlen(keys);
-    if (count > 2) {
-        text_printf(to, tr(language, "%zu faults", "장애 %zu개"), count);
-        return;
-    }
-    for (size_t i = 0; i < count; i++) {
-        int action = experiment_find_action(experiment, (char[]){keys[i], 0});
-        text_printf(to, "%s\"%s\"", i ? tr(language, " and ", ", ") : "",
-                    experiment->actions[action].label.in[language]);
-    }
-}
-
-/* Every clause is a total of this run, so the sentence is true at any fault time. */
-static void append_damage_sentence(struct text *to, const struct experiment *experiment,
-                                   const struct experiment_result *result, const char *keys,
-                                   enum language language)
-{
-    static const struct words lost_nouns[] = {{{"write", "쓰기"}}, {{"message", "메시지"}}};
-    text_add(to, tr(language, "After ", ""));
-    append_fault_labels(to, experiment, keys, language);
-    text_add(to, tr(language, ", ", " 이후 "));
-    if (result->lost)
-        TEXT_TEMPLATE(to, tr(language, "{0} {1}{2} lost, ", "{1} {0}건이 유실됐고 "),
-                      GROUPED((uint64_t)result->lost),
-                      lost_nouns[result->has_lost_messages].in[language],
-                      result->lost == 1 ? " is" : "s are");
-    if (result->failed)
-        TEXT_TEMPLATE(to, tr(language, "{0} request{1} failed", "요청 {0}건이 실패했으며"),
-                      GROUPED((uint64_t)result->failed), result->failed == 1 ? " has" : "s have");
-    else
-        text_add(to, tr(language, "no request has failed", "실패한 요청은 없으며"));
-    text_add(to, result->is_down ? tr(language, ", and the service is still down.",
-                                      ", 서비스는 아직 중단 상태입니다.")
-                                 : tr(language, ", and the service is up at the end.",
-                                      ", 실행이 끝날 때 서비스는 동작 중입니다."));
-}
-
-/* Without a `headline` line that matches, the caption states what the faults cost, or else the
- * selected row's first figure. */
-static void build_result_caption(struct explore_caption *caption, struct caption_source source,
-                                 const struct explore_row *row)
-{
-    const struct explore *explore = source.explore;
-    const struct experiment *experiment = explore->experiment;
-    struct text text = TEXT_CLEARED(caption->headline);
-    int tab = explore->position.tab, measures[EXPERIMENT_MEASURES];
-    const struct experiment_headline *headline = explore_find_headline(explore, row);
-    if (headline) {
-        fill_caption(caption, source, &headline->text);
-        return;
-    }
-    char keys[EXPERIMENT_FAULTS + 1];
-    headline_list_fault_keys(keys, experiment, &row->plan, &row->result);
-    if (keys[0]) {
-        append_damage_sentence(&text, experiment, &row->result, keys, source.language);
-        return;
-    }
-    if (tab != EXPERIMENT_NONE) {
-        text_printf(&text, "%s: ", experiment->controls[tab].label.in[source.language]);
-        explore_append_value_label(&text, experiment, &row->plan, tab, row->plan.values[tab],
-                                   source.language);
-        text_add(&text, ". ");
-    }
-    if (explore_list_visible_metrics(explore, tab, measures)) {
-        const struct experiment_measure *measure = &experiment->measures[measures[0]];
-        text_printf(&text, "%s: ", measure->label.in[source.language]);
-        explore_append_measure(&text, experiment, row, measure, source.language);
-        text_add(&text, ".");
-    }
-}
-
-/* While the tour plays on to its next fault, the previous stop's words are still true. */
-static const struct experiment_stop *find_tour_stop_before_fault(const struct explore *explore,
-                                                                 const struct experiment_stop *stop)
-{
-    if (!stop || stop == explore->tour->stops)
-        return NULL;
-    struct experiment_plan earlier = stop->plan;
-    earlier.fault_count--;
-    return plan_equals(explore->experiment, &earlier, &stop[-1].plan) ? &stop[-1] : NULL;
-}
-
-static bool is_picture_before_outcome(const struct explore *explore, const struct explore_row *row)
-{
-    const struct experiment_plan *plan = &explore->position.plan;
-    const struct playback *playback = &explore->playback;
-    if (!plan->fault_count)
-        return !explore_get_tour_stop(explore) && explore_row_has_figures(row) &&
-               plan_has_ending(explore->experiment, plan) &&
-               playback_get_clock_ns(playback) < row->end_ns;
-    /* A picture with its own time axis ends with its last request, which may precede the fault. */
-    if (explore_get_current_picture(explore)->has_time_axis &&
-        plan_get_last_fault_ns(plan) > explore_get_timeline_end_ns(explore))
-        return false;
-    return !playback_has_reached_last_fault(playback);
-}
-
-void explore_make_caption(struct explore_caption *caption, const struct explore *explore,
-                          bool follows_picture, enum language language)
-{
-    const struct experiment_stop *stop = explore_get_tour_stop(explore);
-    const struct explore_row *row = explore_get_selected_row(explore);
-    if (explore->stepper) {
-        stepper_make_caption(caption, explore, language);
-        return;
-    }
-    bool is_early =
-        follows_picture && !explore->plays_on && is_picture_before_outcome(explore, row);
-    caption->headline[0] = caption->detail[0] = 0;
-    caption->is_pending = false;
-    if (row && row->state == EXPLORE_ROW_DONE && row->result.error.id) {
-        text_add(&TEXT(caption->headline),
-                 tr(language, "This run failed.", "실행에 실패했습니다."));
-        experiment_append_error(&TEXT(caption->detail), explore->experiment, &row->result.error,
-                                language);
-        return;
-    }
-    stop = is_early ? find_tour_stop_before_fault(explore, stop) : stop;
-    if (stop &&
-        fill_caption(caption,
-                     (struct caption_source){explore, &stop->plan, stop->tab, language, false},
-                     &stop->text))
-        return;
-    if (!stop && !is_early && explore_row_has_figures(row)) {
-        build_result_caption(
-            caption, (struct caption_source){explore, &row->plan, EXPERIMENT_NONE, language, false},
-            row);
-        return;
-    }
-    caption->is_pending = true;
-    caption->detail[0] = 0;
-    text_add(&TEXT(caption->headline), tr(language, "Running...", "실행 중..."));
 }

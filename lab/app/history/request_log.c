@@ -65,6 +65,17 @@ static void store_metric_find(const struct world *world, uint32_t store, const c
     world_metric(world, name, to, &(struct error){0});
 }
 
+static void expiry_append(struct request_log *log, uint64_t time_ns)
+{
+    if (log->expiry_count == REQUEST_LOG_EXPIRIES) {
+        memmove(log->expiries_ns, log->expiries_ns + 1,
+                sizeof log->expiries_ns - sizeof *log->expiries_ns);
+        memmove(log->windows, log->windows + 1, sizeof log->windows - sizeof *log->windows);
+        memset(log->windows[log->expiry_count--], 0, sizeof *log->windows);
+    }
+    log->expiries_ns[log->expiry_count++] = time_ns;
+}
+
 /* The trace has no record of an expiry, so Redis's counter is read after each request. */
 static void expiry_note(struct request_log *log, struct world *world)
 {
@@ -77,9 +88,8 @@ static void expiry_note(struct request_log *log, struct world *world)
     if (!store || !world_read(world, log->expired_keys, &expired))
         return;
     if (expired.number > log->expired && world->now_ns - log->last_ns < EXPIRY_GAP_NS &&
-        log->expiry_count < REQUEST_LOG_EXPIRIES && world_read(world, log->keys, &keys) &&
-        keys.number <= 1)
-        log->expiries_ns[log->expiry_count++] = world->now_ns;
+        world_read(world, log->keys, &keys) && keys.number <= 1)
+        expiry_append(log, world->now_ns);
     log->expired = expired.number;
 }
 

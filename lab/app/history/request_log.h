@@ -12,7 +12,7 @@
 
 #define REQUEST_LOG_BINS      2048
 #define REQUEST_LOG_CLIENTS   4
-#define REQUEST_LOG_EXPIRIES  16
+#define REQUEST_LOG_EXPIRIES  64
 #define REQUEST_LOG_LATENCIES 256
 #define REQUEST_LOG_SLOW_NS   (SECOND_NS / 2)
 
@@ -42,7 +42,8 @@ struct request_log {
     /* This ring holds the latencies of the latest of `latency_count` successful requests. */
     uint64_t latencies_ns[REQUEST_LOG_LATENCIES];
     uint64_t latency_count, min_latency_ns;
-    /* When the only key of the first Redis expired between two close requests. */
+    /* The latest times at which the only key of the first Redis expired between two close requests.
+     */
     uint64_t expiries_ns[REQUEST_LOG_EXPIRIES];
     /* The requests before the first of those expiries, between them, and after the last. */
     uint32_t windows[REQUEST_LOG_EXPIRIES + 1][REQUEST_RESULTS];

@@ -7,6 +7,7 @@
 #include "lab/app/input/dispatch.h"
 #include "lab/app/input/keys.h"
 #include "lab/app/diagram/system.h"
+#include "lab/app/input/timeline_drag.h"
 #include "lab/app/input/update.h"
 #include "lab/app/clock/task.h"
 #include "lab/tui/term/host.h"
@@ -135,7 +136,7 @@ static void click_page(struct model *model, const struct actions *actions, struc
         open_row(model, spot.value);
     else if (spot.kind == SPOT_ITEM && model->screen->item_clicked && !model_asks_line(model))
         model->screen->item_clicked(model, spot.value);
-    else if (spot.kind == SPOT_TIME && model->screen->seek && !model_asks_line(model))
+    else if (spot.kind == SPOT_TIME && timeline_can_seek(model))
         model->screen->seek(model, (uint32_t)spot.value * (uint64_t)MS_NS);
     else
         click_part(model, actions, part);
@@ -171,6 +172,8 @@ static void wheel(struct model *model, const struct actions *actions, bool up)
 void mouse_or_key(struct model *model, const struct canvas *seen, const struct key *key)
 {
     struct actions actions;
+    if (timeline_drag_handle(model, seen, key))
+        return;
     if (key->code < KEY_CODE_CLICK) {
         update_key(model, key);
         return;

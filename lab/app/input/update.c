@@ -8,6 +8,7 @@
 #include "lab/app/input/dispatch.h"
 #include "lab/app/input/keys.h"
 #include "lab/app/input/paste.h"
+#include "lab/app/input/timeline_drag.h"
 #include "lab/app/model/screens.h"
 #include "lab/app/clock/task.h"
 
@@ -165,7 +166,8 @@ void update_key(struct model *model, const struct key *key)
 bool update_needs_layout(struct model *model, const struct key *key)
 {
     if (key->code != KEY_CODE_TEXT)
-        return key->code != KEY_CODE_PASTE && key->code != KEY_CODE_BACKSPACE;
+        return key->code != KEY_CODE_PASTE && key->code != KEY_CODE_BACKSPACE &&
+               key->code != KEY_CODE_MOTION;
     bool typing = model->overlay == OVERLAY_NONE && update_open_field(model);
     return !typing && (key->letter == 'j' || key->letter == 'k' || key->letter == ' ');
 }
@@ -185,7 +187,7 @@ bool update_wants_frames(const struct model *model)
     for (unsigned at = 0; (to = listener_next(model, &at)) != NULL;)
         if (to->moves && to->moves(model))
             return true;
-    return drive_moving(&model->drive) || task_is_on(model);
+    return drive_moving(&model->drive) || task_is_on(model) || timeline_drag_is_pending(model);
 }
 
 bool update_wants_ticks(const struct model *model)
@@ -199,6 +201,7 @@ bool update_wants_ticks(const struct model *model)
 
 void update_time(struct model *model, uint64_t elapsed_ns)
 {
+    timeline_drag_on_frame(model);
     TELL_LISTENERS(model, tick, model);
     if (task_is_on(model)) /* it may move the world, and look at it in time */
         model->drive.since_look_ns += elapsed_ns;

@@ -66,7 +66,7 @@ struct listener {
 };
 
 #define PANEL_MAX     8
-#define MENU_ROWS_MAX 10
+#define MENU_ROWS_MAX 16
 
 /* A command that a digit stands for. */
 struct panel_row {
@@ -89,7 +89,7 @@ struct screen {
     void (*row_clicked)(struct model *model);
     /* Called for a click on a SPOT_ITEM. May be NULL. */
     void (*item_clicked)(struct model *model, int32_t item);
-    /* Called for a click on the timeline. May be NULL. */
+    /* Called for a click on the timeline, and at most once per frame during a drag. May be NULL. */
     void (*seek)(struct model *model, uint64_t time_ns);
     /* What the digits do; NULL or no row: the faults of the selected part. */
     unsigned (*panel)(const struct model *model, struct panel_row rows[PANEL_MAX]);

@@ -64,6 +64,7 @@ static const struct {
     {"pool_pending", {{"waiting for the pool", "커넥션 풀 대기"}}},
     {"queued", {{"queued requests", "대기 중인 요청"}}},
     {"ram_used", {{"memory used", "메모리 사용량"}}},
+    {"not_permitted", {{"rejected by the breaker", "서킷 브레이커가 거절"}}},
     {"ready", {{"messages waiting", "대기 중인 메시지"}}},
     {"redispatched", {{"retried elsewhere", "다른 서버로 재시도"}}},
     {"refused", {{"refused or errors", "거절 또는 에러"}}},

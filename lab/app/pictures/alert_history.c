@@ -5,12 +5,13 @@
 
 #include "lab/app/pictures/chain.h"
 #include "lab/app/pictures/explore/shapes.h"
+#include "sim/engine/minmax.h"
 
 enum { USUAL_SCRAPES = 30 }; /* The length of the axis, unless Explore sets it. */
 
 struct history_axis {
     int first, columns;
-    uint64_t span_ns;
+    uint64_t start_ns, span_ns;
 };
 
 static const struct chart *find_alert_state_chart(const struct look *look)
@@ -40,13 +41,17 @@ static struct history_axis make_history_axis(const struct stage *stage, const st
 {
     uint64_t interval_ns = look_setting(look, chain_first(look, KIND_MONITOR), "scrape_interval");
     uint64_t span_ns = stage->span_ns ? stage->span_ns : USUAL_SCRAPES * interval_ns;
+    /* A lesson zooms out to keep its whole run in view, whereas Explore scrolls. */
+    if (!stage->exploring)
+        span_ns = (uint64_t)chain_capacity((int64_t)span_ns, (int64_t)look->now_ns);
     return (struct history_axis){area.column + indent, area.columns - indent,
-                                 (uint64_t)chain_capacity((int64_t)span_ns, (int64_t)look->now_ns)};
+                                 look->now_ns - min_u64(look->now_ns, span_ns), span_ns};
 }
 
 static int convert_time_to_history_column(const struct history_axis *axis, uint64_t time_ns)
 {
-    int offset = (int)((double)time_ns / (double)axis->span_ns * axis->columns);
+    uint64_t offset_ns = time_ns - min_u64(time_ns, axis->start_ns);
+    int offset = (int)((double)offset_ns / (double)axis->span_ns * axis->columns);
     return axis->first + ui_min(offset, axis->columns - 1);
 }
 
@@ -57,7 +62,8 @@ static void draw_scrape_results(const struct look *look, struct canvas *canvas, 
     const struct look_waits *waits = &look->waits;
     for (int failures = 0; failures < 2; failures++)
         for (uint32_t i = 0; i < waits->scrape_count; i++)
-            if ((waits->scrapes[i].number == 0) == failures)
+            if ((waits->scrapes[i].number == 0) == failures &&
+                waits->scrapes[i].at_ns >= axis->start_ns)
                 ui_text(canvas, row, convert_time_to_history_column(axis, waits->scrapes[i].at_ns),
                         0, failures ? STYLE_BAD | STYLE_BOLD : STYLE_GOOD, failures ? "0" : "1");
 }
@@ -72,8 +78,7 @@ static void draw_alert_state_bar(struct stage *stage, struct canvas *canvas, str
                        "firing");
     else
         shape_fill_bar(
-            canvas, bar.row, bar.column, bar.columns,
-            &(struct bar_style){STYLE_WARN, STYLE_BASE | STYLE_BOLD, STYLE_WARN, "▒"},
+            canvas, bar.row, bar.column, bar.columns, &bar_waiting,
             UI_FIT(bar.columns, stage_print(stage, "pending %s", length), "pending", length));
 }
 
@@ -87,7 +92,8 @@ static void draw_alert_states(struct stage *stage, const struct look *look, stru
         for (end = start; end < states->count && states->samples[end] == states->samples[start];)
             end++;
         uint64_t start_ns = start * states->step_ns, end_ns = end * states->step_ns;
-        if (states->samples[start] == ALERT_INACTIVE || start_ns >= look->now_ns)
+        if (states->samples[start] == ALERT_INACTIVE || start_ns >= look->now_ns ||
+            end_ns <= axis->start_ns)
             continue;
         end_ns = end_ns < look->now_ns ? end_ns : look->now_ns;
         int column = convert_time_to_history_column(axis, start_ns);
@@ -106,7 +112,8 @@ static void draw_notifications(struct stage *stage, unsigned side, struct canvas
         for (const struct news *news = stage->news; news < stage->news + stage->news_count;
              news++) {
             bool pages = news->what == TRACE_PAGED;
-            if ((!pages && news->what != TRACE_RESOLVED) || !stage_has_news(stage, side, news))
+            if ((!pages && news->what != TRACE_RESOLVED) || !stage_has_news(stage, side, news) ||
+                news->time_ns < axis->start_ns)
                 continue;
             int column = convert_time_to_history_column(axis, news->time_ns);
             enum style style = (pages ? STYLE_BAD : STYLE_TEXT) | STYLE_BOLD;
@@ -140,6 +147,11 @@ void alert_history_draw(struct stage *stage, unsigned side, struct canvas *canva
     draw_notifications(stage, side, canvas, top + 2 * pitch, &axis);
     if (area.rows < canvas->rows)
         return;
+    const struct part *owners[] = {chain_first(look, KIND_SERVER), chain_first(look, KIND_MONITOR)};
+    for (int i = 0; stage->exploring && i < 2; i++)
+        if (owners[i])
+            ui_parts_add(canvas, (struct rect){top + i * pitch, area.column, 1, area.columns}, NULL,
+                         owners[i]->name);
     /* Without the boxes above it, a row in which nothing happens needs a word. */
     if (look->waits.alert.view.state == ALERT_INACTIVE)
         shape_write_text_if_area_blank(canvas, top + pitch,

@@ -14,6 +14,16 @@ const struct part *chain_first(const struct look *look, enum kind_id kind)
     return NULL;
 }
 
+const struct part *chain_find_api(const struct look *look, const struct part *server)
+{
+    for (uint32_t i = 0; i < look->call_count; i++) {
+        const struct part *to = look_part_id(look, look->calls[i].to);
+        if (look->calls[i].from == server->id && to && to->kind == KIND_SERVER)
+            return to;
+    }
+    return NULL;
+}
+
 int64_t chain_rate(const struct look *look, const struct part *part, const char *metric)
 {
     struct track track;

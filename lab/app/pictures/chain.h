@@ -8,6 +8,8 @@
 
 /* Returns the first component of a kind, or NULL. */
 const struct part *chain_first(const struct look *look, enum kind_id kind);
+/* Returns the first other server that this one calls, or NULL. */
+const struct part *chain_find_api(const struct look *look, const struct part *server);
 /* How much a counter grew in the last second, or -1 if neither its kind nor the world tracks it. */
 int64_t chain_rate(const struct look *look, const struct part *part, const char *metric);
 /* The client's requests per second as configured, which is the rate that a text states.  Without

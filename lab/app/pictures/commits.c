@@ -55,6 +55,19 @@ static const struct part *find_replica(const struct stage *stage, unsigned side,
     return best;
 }
 
+static bool has_primary_role(const struct look *look, const struct part *database)
+{
+    const struct figure *role = look_figure_of(look, database, "role");
+    return role && role->known && strcmp(role->value.words, "primary") == 0;
+}
+
+/* The first database has been rebuilt as a replica, and may since have been promoted again. */
+static bool has_swapped_roles(const struct replication *pair)
+{
+    return pair->primary->up && has_primary_role(pair->look, pair->replica) &&
+           (!has_primary_role(pair->look, pair->primary) || !pair->replica->up);
+}
+
 static bool read_replication(const struct stage *stage, unsigned side, struct replication *pair)
 {
     const struct look *look = stage->looks[side];
@@ -63,12 +76,22 @@ static bool read_replication(const struct stage *stage, unsigned side, struct re
     pair->replica = pair->client && pair->primary ? find_replica(stage, side, pair) : NULL;
     if (!pair->replica)
         return false;
+    if (stage->exploring && has_swapped_roles(pair)) {
+        const struct part *first = pair->primary;
+        pair->primary = pair->replica;
+        pair->replica = first;
+    }
     pair->acked = look_number(look, pair->client, "acked");
     pair->destroyed = is_destroyed(stage, side, pair->primary);
     pair->promoted = pair->client->to == pair->replica->id;
     pair->unreplicated = look_number(look, pair->client, "acked_lost");
     if (!pair->unreplicated)
         pair->unreplicated = look_number(look, pair->primary, "at_risk_disk");
+    /* After earlier losses or a rebuild, only the replica's own rows tell what it lacks. */
+    int64_t lacking = pair->acked - look_number(look, pair->replica, "rows");
+    if (stage->exploring && pair->replica->up &&
+        (lacking < pair->unreplicated || stage_is_cut(stage, side, pair->primary, pair->replica)))
+        pair->unreplicated = lacking > 0 ? lacking : 0;
     return true;
 }
 
@@ -117,6 +140,11 @@ static struct ui_node memory_node(struct stage *stage, unsigned side,
     }
     /* Other losses are counted at the disk. */
     int64_t gone = database->destroyed || path->pair.replica ? 0 : path->writes.gone;
+    if (stage->exploring && !node.box.state) /* After a recovery, new orders are at risk. */
+        gone = 0;
+    const struct look *before = stage->exploring ? stage->before[side] : NULL;
+    int64_t earlier = before ? before->status.values[STATUS_LOST] : 0;
+    gone = gone > earlier ? gone - earlier : 0;
     int64_t risk = gone ? 0 : path->writes.risk;
     int64_t wiped = path->pair.replica && path->lost_power && !path->pair.promoted
                         ? path->pair.acked - count_surviving_orders(path, database)
@@ -125,6 +153,12 @@ static struct ui_node memory_node(struct stage *stage, unsigned side,
         node.box.lines[0] = stage_amount(stage, STYLE_WARN, wiped, "%s wiped", "%s건 지워짐");
     else if (node.box.state && (database->destroyed || path->pair.replica))
         node.box.lines[0] = chain_tr(stage, "empty", "비어 있음");
+    else if (path->pair.promoted)
+        node.box.lines[0] = chain_tr(stage, "former primary", "이전 프라이머리");
+    else if (stage->exploring && look_number(look, database, "recovering"))
+        node.box.lines[0] = chain_tr(stage, "replaying the log", "로그 적용 중");
+    else if (earlier && node.box.state)
+        node.box.lines[0] = stage_amount(stage, STYLE_BAD, gone, "%s more lost", "%s건 추가 유실");
     else if (gone || node.box.state)
         node.box.lines[0] = stage_amount(stage, STYLE_BAD, gone, "%s lost", "%s건 유실");
     else
@@ -158,7 +192,7 @@ static const char *describe_disk(struct stage *stage, const struct commit_path *
     if (pair->unreplicated > 0)
         return stage_amount(stage, STYLE_WARN, pair->unreplicated, "%s only here", "%s건 미복제");
     /* No metric counts the orders that are on the replica but not on this disk yet. */
-    if (pair->primary->up && !path->syncs_each_commit)
+    if (pair->primary->up && !pair->promoted && !path->syncs_each_commit)
         return chain_tr(stage, "up to 1 s behind", "최대 1초 늦음");
     return stage_amount(stage, STYLE_STRONG, count_surviving_orders(path, pair->primary),
                         "%s orders", "%s건 보유");
@@ -181,6 +215,8 @@ static struct ui_node make_disk_node(struct stage *stage, unsigned side,
                            .columns = path->marks_return ? MARKED_BOX_COLUMNS + 2 : 21,
                            .drop_order = 1};
     node.wire.above = "fsync";
+    if (stage->exploring)
+        node.box.component = pair->primary->name;
     return node;
 }
 
@@ -190,6 +226,8 @@ static struct ui_node make_replica_node(struct stage *stage, unsigned side,
     struct ui_node node = chain_node(stage, side, pair->replica, "replica",
                                      chain_tr(stage, "replica", "레플리카"), 33);
     node.wire = chain_wire(stage, side, pair->replica, !stage_is_dead(stage, side, pair->primary));
+    if (pair->promoted && node.wire.state == WIRE_FLOWING)
+        node.wire.state = WIRE_UNUSED;
     if (stage_is_cut(stage, side, pair->primary, pair->replica))
         node.wire.state = WIRE_FAILING;
     if (pair->promoted)
@@ -203,6 +241,8 @@ static struct ui_node make_replica_node(struct stage *stage, unsigned side,
 static enum commit_place find_return_place(const struct commit_path *path)
 {
     const struct replication *pair = &path->pair;
+    if (pair->promoted && pair->primary->up) /* The old primary is back, but gets no commits. */
+        return PLACE_REPLICA;
     /* A primary that is down has no status, but it was ON if the replica has every order. */
     bool waits = pair->primary->up
                      ? look_number(pair->look, pair->primary, "semi_sync")
@@ -220,6 +260,9 @@ static void mark_return_place(struct stage *stage, const struct commit_path *pat
     enum commit_place place = find_return_place(path);
     struct ui_box *box = &places[place].box;
     int64_t waited_s = look_number(pair->look, pair->client, "waits") / (int64_t)SECOND_NS;
+    /* A request to the former primary can hang long after commits have resumed. */
+    if (stage->exploring && look_number(pair->look, pair->client, "throughput") > 0)
+        waited_s = 0;
     if (pair->primary->up || place == PLACE_REPLICA)
         box->lines[1] =
             chain_tr(stage, UI_TEXT("COMMIT returns here"), UI_TEXT("여기서 COMMIT 반환"));
@@ -232,12 +275,15 @@ static void mark_return_place(struct stage *stage, const struct commit_path *pat
 }
 
 /* Each place becomes a row, and its second line follows if there is room. */
-static void draw_place_rows(struct canvas *canvas, const struct ui_node *places, int count)
+static void draw_place_rows(const struct stage *stage, struct canvas *canvas,
+                            const struct ui_node *places, int count)
 {
     enum { TITLE_COLUMNS = 13 };
     int spare = canvas->rows - count, row = 0;
     for (int i = 0; i < count && row < canvas->rows; i++) {
         const struct ui_box *box = &places[i].box;
+        if (stage->exploring)
+            ui_parts_add(canvas, (struct rect){row, 0, 1, canvas->columns}, NULL, box->component);
         ui_text(canvas, row, 0, 0, box->border == STYLE_BAD ? STYLE_BAD : STYLE_STRONG, box->title);
         int end = ui_text(canvas, row, TITLE_COLUMNS, 0, STYLE_MUTED,
                           UI_FIT(canvas->columns - TITLE_COLUMNS, box->lines[0]));
@@ -281,7 +327,7 @@ static void draw_commits(struct stage *stage, unsigned side, struct canvas *canv
     if (path.marks_return)
         mark_return_place(stage, &path, places);
     if ((path.marks_return || pair->replica) && canvas->columns < count * (MARKED_BOX_COLUMNS + 3))
-        draw_place_rows(canvas, places, count);
+        draw_place_rows(stage, canvas, places, count);
     else if (stage_is_split(stage) || (pair->replica && canvas->columns < FULL_PATH_COLUMNS))
         ui_chain(canvas, ui_whole(canvas), places, count);
     else

@@ -3,6 +3,7 @@
 
 #include "lab/app/pictures/chain.h"
 #include "lab/app/pictures/endpoints.h"
+#include "sim/worker/ack.h"
 
 enum {
     MAX_CONSUMERS = 12,
@@ -102,6 +103,11 @@ static struct ui_node make_queue_backlog_node(struct stage *stage, unsigned side
                                  "%s delivered, no ack yet", "ACK 대기 %s건");
     box->short_lines[1] = stage_amount(stage, compares ? STYLE_STRONG : held, all->unacked,
                                        "%s unacked", "ACK 대기 %s건");
+    if (stage->exploring && !all->unacked &&
+        look_setting(all->look, all->list[0].worker, "ack") == ACK_NONE) {
+        box->lines[1] = SAY("autoAck ignores prefetch", "autoAck은 prefetch 무시");
+        box->short_lines[1] = SAY("prefetch off", "prefetch 무시");
+    }
     box->dots.groups[0] = (struct ui_dot_group){all->unacked, held};
     box->dots.groups[1] = (struct ui_dot_group){all->ready, STYLE_WARN};
     return node;
@@ -110,7 +116,7 @@ static struct ui_node make_queue_backlog_node(struct stage *stage, unsigned side
 static const char *format_consumer_summary(struct stage *stage, const struct consumers *all)
 {
     int64_t lost = all->look->status.values[STATUS_LOST];
-    if (lost)
+    if (lost && !stage->exploring) /* Explore runs on, so an old loss must not hide the present. */
         return stage_amount(stage, STYLE_BAD, lost, "%s lost", "%s건 유실");
     if (!all->running)
         return SAY(UI_BAD_BOLD("stopped"), UI_BAD_BOLD("중지됨"));
@@ -146,8 +152,12 @@ static void draw_consumer_row(struct stage *stage, struct canvas *canvas, struct
                         : stage->open     ? SAY("running", "실행 중")
                         : consumer->held  ? PRINT("holds %s", "%s건 보유", held)
                                           : SAY("idle", "유휴");
+    if (stage->exploring && !consumer->is_down && !consumer->held && consumer->worker->cut_to)
+        state = SAY(UI_BAD("cut off"), UI_BAD("통신 단절"));
     if (row.columns < name_columns + HOLDING_COLUMNS)
         state = consumer->is_down ? "-" : stage->open ? "" : held;
+    if (stage->exploring)
+        ui_parts_add(canvas, row, NULL, consumer->worker->name);
     end = ui_right(canvas, row.row, end, STYLE_MUTED, state);
     ui_text(canvas, row.row, row.column, 0, STYLE_TEXT,
             UI_FIT(end - 1 - row.column, consumer->worker->name));
@@ -161,6 +171,15 @@ static void draw_consumer_row(struct stage *stage, struct canvas *canvas, struct
     ui_dots(canvas, dots,
             &(struct ui_dots){.groups = {{consumer->held, style}},
                               .capacity = is_small ? prefetch : all->scale});
+}
+
+/* A box without rows stands for a worker that needs a repair, or else for the first one. */
+static const struct part *find_representative_worker(const struct consumers *all)
+{
+    for (int i = 0; i < all->count; i++)
+        if (all->list[i].is_down)
+            return all->list[i].worker;
+    return all->list[0].worker;
 }
 
 bool consumers_draw_system(struct stage *stage, unsigned side, struct canvas *canvas)
@@ -202,6 +221,8 @@ bool consumers_draw_system(struct stage *stage, unsigned side, struct canvas *ca
     /* A shop that publishes a fixed number of orders has nothing more to show. */
     int first = consumers_count_messages(all.look, all.client) || stage_is_split(stage);
     ui_chain(canvas, ui_whole(canvas), nodes + first, 3 - first);
+    if (stage->exploring && !has_rows)
+        ui_parts_add(canvas, nodes[2].area, NULL, find_representative_worker(&all)->name);
     struct rect free = nodes[2].free;
     for (int i = 0; has_rows && i < all.count && i < free.rows; i++)
         draw_consumer_row(stage, canvas, (struct rect){free.row + i, free.column, 1, free.columns},

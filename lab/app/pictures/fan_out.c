@@ -5,6 +5,7 @@
 
 #include "lab/app/pictures/chain.h"
 #include "lab/app/pictures/endpoints.h"
+#include "lab/app/pictures/explore/explore.h"
 #include "lab/course/lesson/lesson.h"
 #include "lab/session/snapshot/tracks.h"
 #include "lab/tui/ui/parts.h"
@@ -448,6 +449,13 @@ static void draw_fan_out_picture(struct stage *stage, unsigned side, struct canv
     if (!read_fan_out_state(&fan, stage, side) || canvas->rows < 3) {
         picture_map.draw(stage, side, canvas);
         return;
+    }
+    if (stage->exploring && feed_lanes_draw_consumers(stage, canvas))
+        return;
+    struct canvas above = *canvas;
+    if (stage->exploring && canvas->rows > 4 && feed_lanes_draw_unqueued_post(stage, canvas)) {
+        above.rows--;
+        canvas = &above;
     }
     fan.canvas = canvas;
     drop_excess_consumer_lanes(&fan, ui_max(FAN_MIN_LANES, canvas->rows - 3));

@@ -139,6 +139,14 @@ static int id_legend_add(struct canvas *canvas, int column, const char *text)
     return ui_text(canvas, 0, column, 0, STYLE_MUTED, text) + 2;
 }
 
+static bool latest_ids_have_class(const struct look_ids *ids, int id_class)
+{
+    for (int i = 0; i < IDS_LATEST; i++)
+        if (ids->latest[i].present && ids->latest[i].id_class == id_class)
+            return true;
+    return false;
+}
+
 /* The worst class comes first, because a narrow legend loses its end.  Returns the next column. */
 static int id_legend_draw(struct stage *stage, struct canvas *canvas, const struct look_ids *ids,
                           int column)
@@ -148,7 +156,9 @@ static int id_legend_draw(struct stage *stage, struct canvas *canvas, const stru
     /* IDs in order need an entry only where the plot has other marks beside them. */
     const bool has_marks = ids->source_count == 1 && ids_have_disorder(ids);
     for (int i = ID_CLASSES - 1; i >= (has_marks ? ID_IN_ORDER : ID_OUT_OF_ORDER); i--) {
-        if (ids->counts[i] == 0)
+        const bool has_scrolled_away =
+            stage->exploring && ids->source_count > 1 && !latest_ids_have_class(ids, i);
+        if (ids->counts[i] == 0 || has_scrolled_away)
             continue;
         /* A count of only some inserts would contradict the metrics or Explore's table. */
         const char *count =

@@ -4,7 +4,7 @@
 #include <assert.h>
 #include <inttypes.h>
 
-#include "lab/app/pictures/endpoints.h"
+#include "lab/app/pictures/explore/shapes.h"
 #include "lab/tui/ui/diagram.h"
 #include "lab/tui/ui/parts.h"
 
@@ -23,10 +23,11 @@ const struct id_look id_looks[ID_CLASSES] = {{STYLE_FLOW, "●", " ", "in-order"
 
 struct id_lanes {
     int rows[IDS_MAX_SOURCES];
-    int start, end; /* The IDs are drawn between these columns. */
+    int failure_row; /* It is 0 if failed requests are not drawn. */
+    int start, end;  /* The IDs are drawn between these columns. */
 };
 
-static const char *format_generated_id(struct stage *stage, const struct look_ids *ids, int64_t key)
+const char *format_generated_id(struct stage *stage, const struct look_ids *ids, int64_t key)
 {
     if (!ids->is_snowflake || key < 0)
         return stage_print(stage, "%" PRId64, key);
@@ -46,7 +47,30 @@ static bool should_draw_boxes_around_id_generators(const struct stage *stage, un
                                                    const struct canvas *canvas)
 {
     return (!stage->bare || stage->open) && canvas->columns >= ID_BOXES_MIN_COLUMNS &&
-           canvas->rows > (int)stage->looks[side]->ids.source_count * ID_LANE_ROWS;
+           canvas->rows >
+               (int)stage->looks[side]->ids.source_count * ID_LANE_ROWS + stage->exploring;
+}
+
+/* Without boxes, Explore has a row for the legend, the counter, each database and the failures. */
+static bool has_id_counter_row(const struct stage *stage, unsigned side,
+                               const struct canvas *canvas)
+{
+    const struct look *look = stage->looks[side];
+    return stage->exploring && look_part_id(look, look->ids.counter) &&
+           canvas->rows >= (int)look->ids.source_count + 3;
+}
+
+/* Returns NULL unless Explore knows the counter's value. */
+static const char *format_id_counter_value(struct stage *stage, unsigned side)
+{
+    const struct look *look = stage->looks[side];
+    if (!stage->exploring || get_id_counter_state(stage, side))
+        return NULL;
+    for (const struct code_fact *fact = look->code.facts;
+         fact < look->code.facts + look->code.fact_count; fact++)
+        if (fact->kind == FACT_KEY && fact->keeper == look->ids.counter && fact->known)
+            return stage_amount(stage, STYLE_STRONG, fact->value, "now at %s", "현재 값 %s");
+    return NULL;
 }
 
 static const char *format_id_list_caption(struct stage *stage, unsigned side,
@@ -55,7 +79,8 @@ static const char *format_id_list_caption(struct stage *stage, unsigned side,
     const struct look *look = stage->looks[side];
     const char *state = get_id_counter_state(stage, side);
     /* Without boxes, nothing else shows that the counter is down. */
-    if (state && !should_draw_boxes_around_id_generators(stage, side, canvas))
+    if (state && !should_draw_boxes_around_id_generators(stage, side, canvas) &&
+        !has_id_counter_row(stage, side, canvas))
         return UI_FIT(columns, stage_print(stage, UI_BAD_BOLD("%s %s"),
                                            look_part_id(look, look->ids.counter)->name, state));
     if (stage->open)
@@ -83,7 +108,8 @@ static void draw_shared_id_counter(struct stage *stage, unsigned side, struct ca
                             .component = counter->name,
                             .state = state,
                             .border = state ? STYLE_BAD : STYLE_TEXT,
-                            .lines = {SAY("shared counter", "공용 카운터")}});
+                            .lines = {SAY("shared counter", "공용 카운터"),
+                                      format_id_counter_value(stage, side)}});
     struct ui_wire wire = {.state = look->ids.counts_rarely ? WIRE_STILL : WIRE_FLOWING,
                            .beat = stage->beat};
     if (state)
@@ -102,7 +128,7 @@ static struct id_lanes draw_database_lanes(struct stage *stage, unsigned side,
     const bool has_counter = boxed && look_part_id(look, look->ids.counter);
     const int left = has_counter ? ID_COUNTER_COLUMNS + ID_COUNTER_WIRE_COLUMNS : 0;
     const int pitch = boxed ? ID_LANE_ROWS : 1;
-    const int top = 1 + (canvas->rows > 1 + count * pitch);
+    const int top = 1 + (canvas->rows > 1 + count * pitch + stage->exploring);
     struct id_lanes lanes = {.start = boxed ? left + 2 : 0, .end = canvas->columns - 2 * boxed};
     for (int i = 0; i < count; i++) {
         const struct part *database = look_part_id(look, look->ids.databases[count - 1 - i]);
@@ -110,6 +136,8 @@ static struct id_lanes draw_database_lanes(struct stage *stage, unsigned side,
         const char *state = stage_state(stage, side, database);
         const struct rect area = {top + (i * pitch), left, pitch, canvas->columns - left};
         lanes.rows[i] = area.row + boxed;
+        if (stage->exploring)
+            ui_parts_add(canvas, area, NULL, name);
         if (boxed)
             ui_box(canvas, area,
                    &(struct ui_box){.title = name,
@@ -123,7 +151,45 @@ static struct id_lanes draw_database_lanes(struct stage *stage, unsigned side,
     }
     if (has_counter)
         draw_shared_id_counter(stage, side, canvas, &lanes);
+    if (!boxed && has_id_counter_row(stage, side, canvas)) {
+        const struct part *counter = look_part_id(look, look->ids.counter);
+        const int column = shape_draw_component_label(
+            stage, canvas, (struct rect){1, 0, 1, canvas->columns}, counter, counter->name);
+        ui_text(canvas, 1, column, 0, STYLE_MUTED,
+                UI_FIT(canvas->columns - column, format_id_counter_value(stage, side)));
+    }
+    if (stage->exploring && top + count * pitch < canvas->rows)
+        lanes.failure_row = top + count * pitch;
     return lanes;
+}
+
+/* Failures are only sampled, so those of the interval around this time need a side: they came
+ * first if an outage was already under way, and otherwise they came last. */
+static int64_t count_failures_before(const struct look *look, uint64_t time_ns)
+{
+    const struct status_history *history = &look->tracks.status;
+    const uint32_t count = status_history_until(history, time_ns);
+    if (count < 2)
+        return 0;
+    const struct system_status *sample = &history->samples[count - 1];
+    if (sample->values[STATUS_FAILURES] > sample[-1].values[STATUS_FAILURES])
+        sample = count < status_history_until(history, look->now_ns) ? sample + 1 : &look->status;
+    return sample->values[STATUS_FAILURES];
+}
+
+/* Draws a mark for each failed request leftwards from `end`, and returns the new end. */
+static int draw_failed_orders(struct stage *stage, struct canvas *canvas,
+                              const struct id_lanes *lanes, int end, int64_t count)
+{
+    const char *label = SAY("failed", "실패");
+    const int label_column = lanes->end < canvas->columns ? lanes->start : 0;
+    for (; count > 0 && end > lanes->start; count--, end -= 2) {
+        if (end <= label_column + ui_width(label) + 1)
+            continue;
+        ui_text(canvas, lanes->failure_row, label_column, 0, STYLE_BAD, label);
+        ui_right(canvas, lanes->failure_row, end, STYLE_BAD | STYLE_BOLD, "×");
+    }
+    return end;
 }
 
 void draw_latest_generated_ids(struct stage *stage, unsigned side, struct canvas *canvas,
@@ -135,6 +201,7 @@ void draw_latest_generated_ids(struct stage *stage, unsigned side, struct canvas
     const int last = (int)ids->source_count - 1;
     int starts[ID_CLASSES] = {0};
     int end = lanes.end;
+    int64_t failures = stage->looks[side]->status.values[STATUS_FAILURES];
     int lane_ends[IDS_MAX_SOURCES] = {end, end, end};
     /* Long IDs in different lanes overlap, so that a narrow list still has several of them. */
     const int max_step = ui_max(ID_MIN_STEP_COLUMNS, (lanes.end - lanes.start) / ID_WANTED_COUNT);
@@ -145,6 +212,11 @@ void draw_latest_generated_ids(struct stage *stage, unsigned side, struct canvas
         const struct id_look *look = &id_looks[id->id_class];
         const char *text =
             stage_print(stage, "%s%s", look->prefix, format_generated_id(stage, ids, id->key));
+        if (lanes.failure_row) {
+            const int64_t earlier = count_failures_before(stage->looks[side], id->time_ns);
+            end = draw_failed_orders(stage, canvas, &lanes, end, failures - earlier);
+            failures = earlier;
+        }
         end = ui_min(end, lane_ends[id->source]);
         if (end - ui_width(text) < lanes.start)
             break;

@@ -16,11 +16,28 @@ static struct ui_box ports_box(struct stage *stage, const struct endpoints *ends
                                                  STYLE_WARN, "%s in TIME_WAIT", "TIME_WAIT %s개")}};
     box.tag = PRINT("%s free", "%s개 남음", stage_count(stage, free));
 
-    if (free == 0 && !stage->open) {
+    bool is_exhausted = free == 0;
+    if (stage->exploring) {
+        box.component = ends->client->name; /* A narrow screen has only this box to click. */
+        /* A port that leaves TIME_WAIT is reused at once, so requests can succeed with none free.
+         */
+        is_exhausted = is_exhausted && look_number(look, ends->client, "throughput") <
+                                           look_number(look, ends->client, "due") * 9 / 10;
+    }
+    if (is_exhausted && !stage->open) {
         box.state = SAY("EXHAUSTED", "고갈");
         box.border = STYLE_BAD;
     }
     return box;
+}
+
+/* In Explore, the learner changes the load, and the chart and the table count failed requests. */
+static void describe_app_load(struct stage *stage, const struct endpoints *ends, struct ui_box *box)
+{
+    box->lines[0] = metric_amount(stage, ends->look, ends->client, "due", STYLE_STRONG,
+                                  "%s requests/s", "초당 요청 %s건");
+    box->lines[1] = metric_amount(stage, ends->look, ends->client, "failed", STYLE_BAD, "%s failed",
+                                  "실패 %s건");
 }
 
 static void draw_ports(struct stage *stage, unsigned side, struct canvas *canvas)
@@ -47,6 +64,10 @@ static void draw_ports(struct stage *stage, unsigned side, struct canvas *canvas
                                           "%s connected", "연결 %s개");
     nodes[0].box.lines[1] = metric_amount(stage, look, ends.client, "connect_failures", STYLE_BAD,
                                           "%s failed", "실패 %s개");
+    if (stage->exploring) {
+        describe_app_load(stage, &ends, &nodes[0].box);
+        exhausted = exhausted && look_number(look, ends.client, "throughput") == 0;
+    }
     nodes[1].wire = (struct ui_wire){exhausted ? WIRE_FAILING : healthy, .beat = stage->beat,
                                      .above = "connect"};
     nodes[2].wire = (struct ui_wire){nodes[2].box.state ? WIRE_FAILING

@@ -112,8 +112,9 @@ static void broker_insert(struct stage *stage, unsigned side, const struct part 
     nodes[1].box.short_lines[0] = "";
     nodes[1].box.tag = stage->exploring ? NULL : nodes[1].box.tag;
     const struct look *look = stage->looks[side];
-    /* A broker that has never stopped is not the cause of missed deliveries. */
-    int64_t total = stage->open || !broker->stopped_ns
+    /* A broker that has never stopped is not the cause of missed deliveries.  In Explore, other
+     * faults may have added to them. */
+    int64_t total = stage->open || stage->exploring || !broker->stopped_ns
                         ? 0
                         : look_number(look, look_part_id(look, look->crowd.client), "missed");
     /* Kafka never received what was lost: it expired in the producers' buffers. */
@@ -160,8 +161,12 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
     }
     /* A question about a fault still shows the messages that arrive before it. */
     bool hidden = metric_is_hidden(look, users, "availability") && !broker;
+    struct room_sight shown = *room;
+    /* A message from before the broker stopped would look as if it had passed a dead broker. */
+    if (stage->exploring && broker && !broker->up && room->said_ns < broker->stopped_ns)
+        shown.said_ns = 0;
     for (int i = 0; i < count; i++) {
-        members[i] = members_on(room, servers[i], hidden);
+        members[i] = members_on(&shown, servers[i], hidden);
         nodes[i] = server_node(stage, side, servers[i], &members[i]);
         nodes[i].wire.state = WIRE_NONE;
         if (canvas->columns < 32 * count + (broker ? 20 : 0)) /* The phones are single glyphs. */

@@ -1,6 +1,8 @@
 /* A room's latest messages as columns: their IDs in the database, and what the phones show. */
 #include "lab/app/pictures/phones_history.h"
 
+#include "lab/app/pictures/explore/shapes.h"
+
 enum {
     MAX_GROUPS = MAX_CHAT_SERVERS + 1,
     MIN_NUMBERED = 14, /* With fewer entries, a gap would soon scroll out of view. */
@@ -268,7 +270,8 @@ static void boxes_draw(struct grid *grid, struct canvas *canvas, const struct pa
     }
 }
 
-static void rows_draw(struct grid *grid, struct canvas *canvas, struct rect *runs)
+static void rows_draw(struct grid *grid, struct canvas *canvas, const struct part *broker,
+                      struct rect *runs)
 {
     int label_columns = canvas->columns < 60 ? 9 : 11, row = 1;
     for (int i = 0; i < grid->group_count; i++)
@@ -284,6 +287,9 @@ static void rows_draw(struct grid *grid, struct canvas *canvas, struct rect *run
                    "receiver");
         marks_draw(grid, canvas, (struct rect){row, .rows = 1}, group, runs);
     }
+    if (grid->stage->exploring && broker && row + 1 < canvas->rows)
+        shape_draw_component_label(grid->stage, canvas, (struct rect){row++, 0, 1, canvas->columns},
+                                   broker, broker->kind == KIND_KAFKA ? "Kafka" : "Redis Pub/Sub");
     totals_draw(grid, canvas, row, 0);
 }
 
@@ -302,7 +308,7 @@ void phones_history_draw(struct stage *stage, unsigned side, struct canvas *canv
         canvas->columns >= MARGIN_COLUMNS + 3 + 3 * MIN_NUMBERED)
         boxes_draw(&grid, canvas, broker, runs);
     else
-        rows_draw(&grid, canvas, runs);
+        rows_draw(&grid, canvas, broker, runs);
     for (int mark = 0; mark < HISTORY_MARKS; mark++)
         if (marks[mark].part && runs[mark].rows)
             ui_parts_add(canvas, runs[mark], marks[mark].part, NULL);

@@ -46,6 +46,14 @@ bool redis_is_cluster_down(const struct look *look, const struct part *server)
            !state->hidden && state->value.number == 0;
 }
 
+/* Client buffers count as used memory and come and go, so the last percent is treated as full. */
+bool redis_is_out_of_memory(const struct look *look, const struct part *server)
+{
+    int64_t max_bytes = (int64_t)look_setting(look, server, "maxmemory");
+    return !look_number(look, server, "evicted_keys") && max_bytes > 0 &&
+           look_number(look, server, "used_memory") >= max_bytes / 100 * 99;
+}
+
 static const char *client_number(struct stage *stage, const struct look *look,
                                  const struct part *client, const char *metric, enum style style)
 {

@@ -20,6 +20,8 @@ const struct part *redis_first_master(const struct look *look);
 bool redis_has_role(const struct look *look, const struct part *server, const char *role);
 /* Whether a running cluster node replies CLUSTERDOWN.  It is false while a question hides that. */
 bool redis_is_cluster_down(const struct look *look, const struct part *server);
+/* Whether it has reached `maxmemory` and evicts nothing, so that it rejects writes. */
+bool redis_is_out_of_memory(const struct look *look, const struct part *server);
 
 /* The client may be NULL.  Its box is the first that a narrow picture leaves out. */
 struct ui_node redis_client_node(struct stage *stage, unsigned side, const struct part *client,

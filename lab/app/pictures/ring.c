@@ -2,6 +2,7 @@
  * `view: ring`: a lane for each server of a load balancer.  A lane has the hashes that lead to its
  * server, and then the server's users or its load.
  */
+#include "lab/app/pictures/chain.h"
 #include "lab/app/pictures/endpoints.h"
 #include "lab/session/snapshot/look_ring.h"
 #include "lab/session/snapshot/tracks.h"
@@ -319,6 +320,10 @@ static void ring_draw_lanes(const struct ring_picture *picture)
     int first = ui_max(0, picture->busiest + 1 - lanes.rows), owner_row = -1;
     struct rect whole = {0, 0, lanes.row + lanes.rows, canvas->columns};
     ui_parts_add(canvas, whole, "servers", NULL);
+    /* The heading describes the hash function, which belongs to the load balancer. */
+    const struct part *balancer = chain_first(stage->looks[0], KIND_BALANCER);
+    if (stage->exploring && balancer)
+        ui_parts_add(canvas, (struct rect){0, 0, lanes.row, canvas->columns}, NULL, balancer->name);
     if (lanes.columns)
         ui_parts_add(canvas, whole, "hashes", NULL);
     for (int i = 0; i < lanes.rows; i++) {

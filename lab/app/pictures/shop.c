@@ -4,6 +4,7 @@
 
 #include "lab/app/pictures/chain.h"
 #include "lab/app/pictures/database.h"
+#include "lab/app/pictures/explore/explore.h"
 
 struct shop {
     const struct look *look;
@@ -12,17 +13,6 @@ struct shop {
     int64_t pool_size, in_use;
     int64_t waiting; /* Requests that wait for a thread, a connection or another one's query. */
 };
-
-/* Returns the first other server that this one calls, or NULL. */
-static const struct part *find_api(const struct look *look, const struct part *server)
-{
-    for (uint32_t i = 0; i < look->call_count; i++) {
-        const struct part *to = look_part_id(look, look->calls[i].to);
-        if (look->calls[i].from == server->id && to && to->kind == KIND_SERVER)
-            return to;
-    }
-    return NULL;
-}
 
 static bool read_shop(const struct stage *stage, unsigned side, struct shop *shop)
 {
@@ -36,7 +26,7 @@ static bool read_shop(const struct stage *stage, unsigned side, struct shop *sho
     if (!shop->client || !server || !shop->database)
         return false;
     shop->cache = look_setting(look, server, "cache") ? chain_first(look, KIND_STORE) : NULL;
-    shop->api = find_api(look, server);
+    shop->api = chain_find_api(look, server);
     shop->pool_size = (int64_t)look_setting(look, server, "maximumPoolSize");
     shop->in_use = look_number(look, server, "pool_active");
     /* With single flight, a request waits for the shared query in its thread, not at the pool. */
@@ -169,6 +159,9 @@ static void draw_refill(struct stage *stage, unsigned side, struct canvas *canva
     nodes[1].wire = left_wire(stage, side, &shop, shop.cache);
     nodes[1].wire.above = "GET, SET";
     nodes[2].wire.above = chain_tr(stage, "misses", "미스");
+    if (nodes[0].box.state && !nodes[2].box.state &&
+        !shop.in_use) /* The requests wait for Redis. */
+        nodes[2].wire.state = WIRE_STILL;
     ui_chain(canvas, ui_whole(canvas), nodes, 3);
 }
 
@@ -198,6 +191,8 @@ static void draw_pool(struct stage *stage, unsigned side, struct canvas *canvas)
         picture_map.draw(stage, side, canvas);
         return;
     }
+    if (stage->exploring && !shop.cache && pool_lanes_draw_connections(stage, canvas))
+        return;
     bool hot_key = shop.cache && look_setting(shop.look, shop.server, "calls_keys") == 1;
     struct ui_node nodes[] = {chain_node(stage, side, shop.cache, "cache", "Redis", 12),
                               server_node(stage, side, &shop, 0),

@@ -1,6 +1,7 @@
 /* `view: slots`: the masters of a Redis Cluster, and which of them serve their share of the keys.
  * A master with `maxmemory` also shows its keys against that limit, and so does a single Redis. */
 #include "lab/app/pictures/endpoints.h"
+#include "lab/app/pictures/explore/explore.h"
 #include "lab/app/pictures/map.h"
 #include "lab/app/pictures/redis.h"
 
@@ -14,14 +15,6 @@ struct shard {
     bool down, rejects, clustered;
     int64_t keys, used_bytes, max_bytes; /* max_bytes is 0 without `maxmemory`. */
 };
-
-/* Client buffers count as used memory and come and go, so the last percent is treated as full. */
-static bool shard_is_out_of_memory(const struct look *look, const struct part *master,
-                                   const struct shard *shard)
-{
-    bool evicts = look_number(look, master, "evicted_keys") > 0;
-    return !evicts && shard->max_bytes > 0 && shard->used_bytes >= shard->max_bytes / 100 * 99;
-}
 
 /* Describes the shard that started with this master.  A promoted replica takes its place. */
 static struct shard shard_of(struct stage *stage, unsigned side, const struct part *first)
@@ -50,7 +43,7 @@ static struct shard shard_of(struct stage *stage, unsigned side, const struct pa
                             master->first_slot + master->slot_count - 1);
     if (!down && redis_is_cluster_down(look, master))
         shard.state = "CLUSTERDOWN";
-    else if (!down && shard_is_out_of_memory(look, master, &shard))
+    else if (!down && redis_is_out_of_memory(look, master))
         shard.state = "OOM";
     shard.rejects = !down && shard.state;
     shard.status = down            ? stage_print(stage, UI_BAD_BOLD("%s"), down)
@@ -116,6 +109,8 @@ static void draw_rows(struct stage *stage, const struct shard *shards, int count
         const struct shard *shard = &shards[i];
         int row = top + i * pitch;
         bool has_meter = shard->max_bytes && !shard->down;
+        if (stage->exploring)
+            ui_parts_add(canvas, (struct rect){row, 0, pitch, canvas->columns}, NULL, shard->name);
         ui_wire(canvas, row, 0, wire,
                 &(struct ui_wire){.state = shard->state ? WIRE_FAILING : WIRE_FLOWING,
                                   .beat = stage->beat});
@@ -193,6 +188,8 @@ static void draw(struct stage *stage, unsigned side, struct canvas *canvas)
     const struct look *look = stage->looks[side];
     struct shard shards[MAX_SHARDS];
     int count = 0;
+    if (stage->exploring && slot_bar_draw_cluster(stage, canvas))
+        return;
     for (const struct part *part = look->parts; part < look->parts + look->part_count; part++)
         if (part_keeps(part) && part->family == part->id && count < MAX_SHARDS)
             shards[count++] = shard_of(stage, side, part);

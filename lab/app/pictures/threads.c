@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "lab/app/pictures/chain.h"
+#include "lab/app/pictures/explore/explore.h"
 
 enum { MIN_QUEUE_CAPACITY = 10000 };
 
@@ -209,6 +210,8 @@ static void draw_storm(struct stage *stage, unsigned side, struct canvas *canvas
 {
     const struct look *look = stage->looks[side];
     const struct part *client = stage_user(stage, side), *server = chain_first(look, KIND_SERVER);
+    if (stage->exploring && retry_load_draw_against_capacity(stage, canvas))
+        return;
     if (!client || !server || look->walls.loops) {
         picture_map.draw(stage, side, canvas);
         return;

@@ -20,6 +20,7 @@ struct window_plot {
     const struct look *look;
     const struct request_log *log;
     uint64_t start_ns, span_ns, tick_ns;
+    int first_expiry; /* Earlier ones have scrolled out of the plot. */
     int rows_above, rows_below;
     int axis_row, below_row; /* They are equal if there is no room for the axis. */
 };
@@ -55,7 +56,7 @@ static bool window_has_stopped(const struct request_log *log)
 }
 
 /* The plot starts at a tick before the first burst, and zooms out in steps as time passes.
- * Explore knows when the traffic ends, so its plot has the final scale from the start. */
+ * Explore has a fixed scale instead. */
 static void window_range_choose(struct window_plot *plot)
 {
     static const uint64_t spans[] = {4, 6, 8, 12, 16, 20};
@@ -74,6 +75,19 @@ static void window_range_choose(struct window_plot *plot)
                 return;
         }
     }
+}
+
+/* The plot follows the requests and not the clock, so that traffic that has ended stays in view. */
+static void window_scroll(struct window_plot *plot)
+{
+    const struct request_log *log = plot->log;
+    if (log->last_ns <= plot->start_ns + plot->span_ns)
+        return;
+    plot->start_ns = ((log->last_ns - plot->span_ns) / plot->tick_ns + 1) * plot->tick_ns;
+    while (plot->first_expiry < log->expiry_count &&
+           log->expiries_ns[plot->first_expiry] <
+               plot->start_ns + plot->span_ns / (uint64_t)plot->canvas->columns)
+        plot->first_expiry++;
 }
 
 static int window_column_at(const struct window_plot *plot, uint64_t time_ns)
@@ -96,7 +110,7 @@ static struct window_column window_column_read(const struct window_plot *plot, i
         to_ns = to_ns > from_ns ? to_ns : from_ns + WINDOW_SLICE_NS;
     }
     /* A slice must not carry the requests of one window to the other side of its line. */
-    for (int i = 0; i < plot->log->expiry_count; i++) {
+    for (int i = plot->first_expiry; i < plot->log->expiry_count; i++) {
         uint64_t expiry_ns = plot->log->expiries_ns[i];
         if (expiry_ns <= from_ns || expiry_ns >= to_ns)
             continue;
@@ -167,12 +181,12 @@ static void window_expiries_draw(const struct window_plot *plot)
 {
     struct canvas *canvas = plot->canvas;
     int top = 1, rows = plot->below_row + plot->rows_below - top;
-    for (int i = 0; i < plot->log->expiry_count; i++) {
+    for (int i = plot->first_expiry; i < plot->log->expiry_count; i++) {
         int column = window_column_at(plot, plot->log->expiries_ns[i]);
         for (int row = top; row < top + rows; row++)
             if (row < plot->axis_row || row >= plot->below_row)
                 ui_text(canvas, row, column, 0, STYLE_STRONG, "│");
-        if (i == 0)
+        if (i == plot->first_expiry)
             ui_parts_add(canvas, (struct rect){top, ui_max(column - 2, 0), rows, 3}, "expiry",
                          NULL);
     }
@@ -192,7 +206,7 @@ static void window_expiry_label_draw(const struct window_plot *plot)
     struct stage *stage = plot->stage;
     for (int row = 0; row < 2; row++) {
         const char *label = PRINT("key expires %s", "키 만료 %s", row ? "" : "▼");
-        for (int i = 0; i < plot->log->expiry_count; i++) {
+        for (int i = plot->first_expiry; i < plot->log->expiry_count; i++) {
             int end = window_column_at(plot, plot->log->expiries_ns[i]) + !row;
             if (window_cells_are_blank(plot->canvas, row, end - ui_width(label) - 1, end)) {
                 ui_right(plot->canvas, row, end, STYLE_STRONG, label);
@@ -269,12 +283,13 @@ static void window_labels_draw(const struct window_plot *plot, int row, bool pas
 static bool window_counts_each(const struct window_plot *plot)
 {
     const struct request_log *log = plot->log;
-    bool counts_each = plot->stage->exploring && log->expiry_count > 0;
+    bool counts_each = plot->stage->exploring && log->expiry_count > plot->first_expiry;
     /* Only the totals tell a rejection from a timeout, or from a request that was not sent. */
-    for (int i = 0; i <= log->expiry_count; i++)
+    for (int i = plot->first_expiry; i <= log->expiry_count; i++)
         counts_each =
             counts_each && !log->windows[i][RESULT_FAILED] && !log->windows[i][RESULT_UNSENT];
-    for (int i = 0, start = 0; i < log->expiry_count; i++) {
+    for (int i = plot->first_expiry, start = plot->first_expiry ? -WINDOW_MIN_COLUMNS : 0;
+         i < log->expiry_count; i++) {
         int end = window_column_at(plot, log->expiries_ns[i]);
         counts_each = counts_each && end - start >= WINDOW_MIN_COLUMNS;
         start = end;
@@ -287,7 +302,7 @@ static void window_counts_draw(const struct window_plot *plot, int row, bool pas
     struct stage *stage = plot->stage;
     const struct request_log *log = plot->log;
     int first_label_end = 0;
-    for (int i = 0, column = 0; i <= log->expiry_count; i++) {
+    for (int i = plot->first_expiry, column = 0; i <= log->expiry_count; i++) {
         struct logged_client window = {0};
         memcpy(window.counts, log->windows[i], sizeof window.counts);
         int end = i < log->expiry_count ? window_column_at(plot, log->expiries_ns[i])
@@ -297,12 +312,13 @@ static void window_counts_draw(const struct window_plot *plot, int row, bool pas
         const char *label = passed ? PRINT("%s passed", "%s건 통과", count)
                                    : PRINT("%s rejected", "%s건 거절", count);
         /* Only the first of many windows needs the word, which may replace the next count. */
-        if (i == 0) {
+        if (i == plot->first_expiry) {
             first_label_end = ui_text(plot->canvas, row, 0, 0, STYLE_MUTED,
                                       UI_FIT(plot->canvas->columns, label, count));
         } else if (column > first_label_end) {
             ui_text(plot->canvas, row, column, 0, STYLE_MUTED,
-                    UI_FIT(end - column, log->expiry_count > 2 ? count : label, count));
+                    UI_FIT(end - column, log->expiry_count - plot->first_expiry > 2 ? count : label,
+                           count));
         }
         column = end + 2;
     }
@@ -361,6 +377,10 @@ static void window_draw(struct stage *stage, unsigned side, struct canvas *canva
         return;
     }
     window_range_choose(&plot);
+    if (stage->exploring) {
+        window_scroll(&plot);
+        ui_parts_add(canvas, ui_whole(canvas), NULL, ends.server->name);
+    }
     bool has_axis = canvas->rows >= WINDOW_MIN_ROWS;
     int bar_rows = ui_max(canvas->rows - 2 - has_axis, 0);
     plot.rows_below = ui_min(bar_rows / 2, WINDOW_MAX_BAR_ROWS);
@@ -372,7 +392,7 @@ static void window_draw(struct stage *stage, unsigned side, struct canvas *canva
     window_bars_draw(&plot);
     bool counts_each = window_counts_each(&plot);
     /* Many narrow windows are clearer without their lines. */
-    bool has_lines = bar_rows && (counts_each || plot.log->expiry_count <= 2);
+    bool has_lines = bar_rows && (counts_each || plot.log->expiry_count - plot.first_expiry <= 2);
     if (has_lines)
         window_expiries_draw(&plot);
     /* A wide column may hold most of a burst, which a line must not hide. */

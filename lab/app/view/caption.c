@@ -42,6 +42,8 @@ static const char *fault_words(struct stage *stage, const struct look *look)
     else if (stopped > 1)
         return SAY("%d components are down. The last to stop was %s.",
                    "구성 요소 %d개가 중단되었습니다(마지막 중단: %s).", stopped, name);
+    if (latest->destroyed)
+        return SAY("The host of %s was destroyed.", "%s의 호스트가 파괴되었습니다.", latest->name);
     if (look->now_ns - latest->stopped_ns < 100 * MS_NS)
         return health == HEALTH_POWER
                    ? SAY("%s just lost power.", "방금 %s의 전원이 차단되었습니다.", name)

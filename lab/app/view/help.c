@@ -251,12 +251,17 @@ void chrome_menu(const struct model *model, struct canvas *canvas)
     if (model->screen->list_menu)
         count = (int)model->screen->list_menu(model, rows);
     /* A long menu gives up the padding of its buttons rather than its last rows. */
-    int pitch = 3 * count <= canvas->rows - 6 ? 3 : 2;
+    int pitch = ui_max(1, ui_min(3, (canvas->rows - 6) / ui_max(count, 1))), columns = 34;
+    for (int i = 0; i < count; i++)
+        columns = ui_max(
+            columns,
+            ui_button_width(canvas, &(struct ui_button){.key = rows[i].label,
+                                                        .label = rows[i].words[model->language]}));
     struct rect inside =
-        open_overlay(model, canvas, pitch * count, ui_min(max_inner_columns(canvas), 34),
+        open_overlay(model, canvas, pitch * count, ui_min(max_inner_columns(canvas), columns),
                      tr(model->language, "Menu", "메뉴"));
     for (int i = 0; i < count && pitch * (i + 1) <= inside.rows; i++)
-        ui_button(canvas, inside.row + pitch * i + 1, inside.column,
+        ui_button(canvas, inside.row + pitch * i + (pitch > 1), inside.column,
                   &(struct ui_button){rows[i].label, rows[i].words[model->language],
                                       .padded = pitch == 3, .columns = inside.columns});
 }

@@ -22,6 +22,13 @@
 #define TABLE_WORK_NS                                                                              \
     (30 * MS_NS) /* The learner is waiting for a table, so it gets the whole frame. */
 
+/* Simulated time passes only in frames, so it stops in a hidden tab. A task continues there,
+ * because it has an end and the user may be waiting for it in another tab. */
+static bool needs_frames(const struct screen_loop *screen)
+{
+    return screen->is_hidden ? task_is_on(&screen->model) : update_wants_frames(&screen->model);
+}
+
 static void after_update(struct screen_loop *screen)
 {
     do {
@@ -30,7 +37,7 @@ static void after_update(struct screen_loop *screen)
     } while (paste_run_line(&screen->model));
     if (screen->model.quit)
         loop_stop(screen->loop, 0);
-    loop_want_frames(screen->loop, update_wants_frames(&screen->model));
+    loop_want_frames(screen->loop, needs_frames(screen));
     loop_want_ticks(screen->loop, update_wants_ticks(&screen->model));
 }
 
@@ -107,6 +114,8 @@ static void on_request(void *user, const char *request)
         screen_set_theme(theme_named(argument));
     else if (strcmp(name, "motion") == 0)
         screen->model.reduces_motion = strcmp(argument, "reduce") == 0;
+    else if (strcmp(name, "visibility") == 0)
+        screen->is_hidden = strcmp(argument, "hidden") == 0;
     else if (strcmp(name, "share") == 0 && screen->model.session && !task_is_on(&screen->model))
         model_command(&screen->model, "share");
     screen->model.redraw = true;

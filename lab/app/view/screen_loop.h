@@ -12,6 +12,7 @@ struct screen_loop {
     struct model model;
     struct canvas canvas;
     struct loop *loop;
+    bool is_hidden; /* The web page is in a hidden tab. */
     void *user;
     void (*drawn)(struct screen_loop *screen);
     void (*go)(struct model *model, const char *address); /* The web page asks for an address. */

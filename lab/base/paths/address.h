@@ -14,16 +14,16 @@ struct address {
     char name[ADDRESS_NAME_BYTES]; /* without percent signs, in small letters; "" none */
     const char *run;               /* its letters, within the word that was read; NULL none */
     size_t run_bytes;
-    bool meets;                       /* `meeting=`: a guest opens ... */
-    char lessons[ADDRESS_LIST_BYTES]; /* ... these, as LESSON or LESSON:ACT, with commas */
-    char
-        explore[ADDRESS_LIST_BYTES]; /* `explore=`: a name, then settings and faults, with commas */
-    char compare[32];                /* `compare=`: the setting that is selected there */
-    char version[24];                /* `v=` of the lab that made it; "" not told */
-    uint64_t seed;                   /* `seed=` of an incident; 0: its own */
-    char step[12], list[12];         /* `step=` of a lesson, or `list=` for a menu; "" if absent */
-    uint32_t part, question, round;  /* They count from 1, and are 0 if absent. */
-    uint32_t stop;                   /* `stop=` of Explore's tour, from 1; 0 if absent */
+    bool meets;                           /* `meeting=`: a guest opens ... */
+    char lessons[ADDRESS_LIST_BYTES];     /* ... these, as LESSON or LESSON:ACT, with commas */
+    char explore[2 * ADDRESS_LIST_BYTES]; /* `explore=`: a name, then settings and faults, with
+                                             commas */
+    char compare[32];                     /* `compare=`: the setting that is selected there */
+    char version[24];                     /* `v=` of the lab that made it; "" not told */
+    uint64_t seed;                        /* `seed=` of an incident; 0: its own */
+    char step[12], list[12];        /* `step=` of a lesson, or `list=` for a menu; "" if absent */
+    uint32_t part, question, round; /* They count from 1, and are 0 if absent. */
+    uint32_t stop;                  /* `stop=` of Explore's tour, from 1; 0 if absent */
     bool embed;
     bool language_told;
     enum language language;

@@ -154,7 +154,8 @@ static bool add_actions_as_race_moves(struct race *race, const struct experiment
                                    .wait_ns = action->wait_ns,
                                    .line = action->line};
         struct text commands = TEXT(move->commands);
-        experiment_append_commands(&commands, experiment, &version->plan, i);
+        operation_append_commands(&commands, experiment, &version->plan,
+                                  (struct plan_operation){.action = i});
         if (commands.cut) {
             error_set(error, ERROR_EXPLORE_LONG, 0, GROUPED(sizeof move->commands));
             return fail_at_source_line(error, action->line);

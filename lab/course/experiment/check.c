@@ -285,6 +285,18 @@ static void check_all_execution_orders(struct experiment_check *check,
     session_close(race.start);
 }
 
+static void check_repair_commands(struct experiment_check *check, struct experiment_run *run)
+{
+    const struct experiment_fault repair = {EXPERIMENT_REPAIR, run->plan.faults[0].action,
+                                            session_now(run->session)};
+    if (!check->experiment->actions[repair.repaired].has_repair_commands)
+        return;
+    plan_insert_fault(&run->plan, repair);
+    experiment_run_advance(run, repair.time_ns, 0);
+    if (run->result.error.id)
+        report_mistake(check, &run->result.error, &run->plan);
+}
+
 /* Each fault comes half a settle period after the warm-up, when the system is under load. */
 static void check_plan_with_each_fault(struct experiment_check *check,
                                        const struct experiment_plan *values)
@@ -301,6 +313,8 @@ static void check_plan_with_each_fault(struct experiment_check *check,
                            plan_get_warm_up_ns(experiment, &plan) + experiment->settle_ns / 2);
         if (run_plan_or_report_error(check, &plan, &run))
             captions_check_run(&check->captions, &run);
+        if (action != EXPERIMENT_NONE && !run.result.error.id)
+            check_repair_commands(check, &run);
         session_close(run.session);
     }
 }

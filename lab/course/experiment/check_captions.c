@@ -34,7 +34,8 @@ void captions_check_conditions(const struct caption_check *check)
 {
     for (int i = 0; i < check->experiment->headline_count; i++) {
         const struct experiment_headline *headline = &check->experiment->headlines[i];
-        if ((headline->after_any || headline->after[0]) && !headline->guard.count)
+        if ((headline->after_any || headline->after[0] || headline->last_actions) &&
+            !headline->guard.count)
             report_caption_rule(check, &lacks_condition, headline->line);
     }
 }
@@ -52,7 +53,7 @@ void captions_check_run(struct caption_check *check, const struct experiment_run
             headline_find(experiment, &run->plan, &run->result, tab);
         if (headline) {
             check->reached_headlines[headline - experiment->headlines] = true;
-        } else if (strlen(keys) == 1) {
+        } else if (experiment_find_action(experiment, keys) != EXPERIMENT_NONE) {
             struct error error;
             error_set(&error, &lacks_headline, 0, experiment->controls[tab].name);
             error.line = experiment->actions[experiment_find_action(experiment, keys)].line;
@@ -206,7 +207,8 @@ void captions_sweep_states(struct caption_check *check, uint32_t count)
     for (int i = 0; i < experiment->scene_count; i++)
         run_state(check, &experiment->scenes[i].plan, &(struct experiment_run){0});
     for (int i = 0; i < experiment->headline_count; i++)
-        if (!check->reached_headlines[i] && strlen(experiment->headlines[i].after) <= 2)
+        if (!check->reached_headlines[i] && !experiment->headlines[i].last_actions &&
+            strlen(experiment->headlines[i].after) <= 2)
             report_caption_rule(check, &unreachable_headline, experiment->headlines[i].line);
     for (int i = 0; i < experiment->action_count; i++)
         if (!bitset_contains(check->effective_actions, i))

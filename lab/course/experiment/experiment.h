@@ -12,13 +12,12 @@
 /* What one screen shows. */
 #define EXPERIMENT_VISIBLE_CONTROLS 5
 #define EXPERIMENT_LISTED_VALUES    6
-#define EXPERIMENT_VISIBLE_ACTIONS  3
+#define EXPERIMENT_VISIBLE_ACTIONS  6
 #define EXPERIMENT_VISIBLE_MEASURES 3
 
 /* What one file holds. A set of values fits into a byte, and a set of probes into a uint64_t. */
 #define EXPERIMENT_CONTROLS      12
-#define EXPERIMENT_NAMED_VALUES  7
-#define EXPERIMENT_VALUES        (EXPERIMENT_NAMED_VALUES + 1) /* The last one may be typed. */
+#define EXPERIMENT_VALUES        8 /* The last one may be typed. */
 #define EXPERIMENT_ACTIONS       12
 #define EXPERIMENT_MEASURES      16
 #define EXPERIMENT_PROBES        64
@@ -36,15 +35,24 @@
 #define EXPERIMENT_REQUESTS      8
 #define EXPERIMENT_COLUMNS       4
 #define EXPERIMENT_WARNINGS      8
-#define EXPERIMENT_FAULTS        8 /* In one run. */
+#define EXPERIMENT_PHASES        32
+#define EXPERIMENT_PLOTS         12
+#define EXPERIMENT_ROLES         16
+#define EXPERIMENT_FAULTS        24 /* In one run, including its repairs. */
+
+/* In a plan, a repair has this in place of an action. */
+#define EXPERIMENT_REPAIR (EXPERIMENT_ACTIONS + 1)
+
+/* In a set of last actions, this plus an action stands for the repair of that action. */
+#define EXPERIMENT_REPAIR_OF (EXPERIMENT_REPAIR + 1)
 
 #define EXPERIMENT_NONE       (-1)
 #define EXPERIMENT_NO_NUMBER  INT64_MIN
 #define EXPERIMENT_MAX_EVENTS 20000000 /* A run fails beyond this, after some seconds of work. */
 
-/* Where the picture rests after a fault. Any other moment is a time after the last fault. */
-#define EXPERIMENT_MOMENT_UNSET TIME_NEVER
-#define EXPERIMENT_MOMENT_END   (TIME_NEVER - 1)
+/* When the caption concludes after a fault. Any other moment is a time after that fault. */
+#define EXPERIMENT_MOMENT_END      TIME_NEVER
+#define EXPERIMENT_MOMENT_RECOVERY (TIME_NEVER - 1)
 
 static inline uint32_t bitset_make_single(int index)
 {
@@ -63,8 +71,10 @@ struct experiment_plan {
     int fault_count;
     struct experiment_fault {
         int action;
+        int repaired; /* The action that a repair undoes, or EXPERIMENT_NONE for the latest. */
         uint64_t time_ns;
     } faults[EXPERIMENT_FAULTS]; /* In the order of time. */
+    uint64_t moment_ns; /* Unless it is 0, the figures are read here instead of after `settle`. */
 };
 
 /* The `when=` and `tab=` words of a line. An empty set allows anything. */
@@ -91,6 +101,7 @@ struct experiment_control {
     const char *name;
     struct words label;
     struct experiment_filter when;
+    struct experiment_filter listed; /* Unlike `when`, it hides only the tab. */
     struct experiment_value values[EXPERIMENT_VALUES];
     int value_count;
     bool changes_code; /* One of its values defines or edits a route. */
@@ -110,10 +121,13 @@ struct experiment_guard {
 
 struct experiment_action {
     char key[2];
-    struct words label;
+    struct words label;        /* Each role in it has its default name. */
+    struct words role_label;   /* The same with its {ROLE} placeholders. */
+    struct words repair_label; /* NULL without an `action-repair` line. */
+    bool has_repair_commands;  /* Otherwise a repair reverses the action's own commands. */
     struct experiment_filter when;
     uint32_t tabs;   /* The settings on whose tabs it is offered. An empty set means all. */
-    bool once;       /* A run can have it only once. */
+    bool once;       /* It cannot happen again until it is repaired. */
     bool is_harmful; /* One of its commands is a fault, unlike those of a promotion. */
     /* In a stepper, it is a move. These are as in struct race_move. */
     int during;
@@ -128,6 +142,28 @@ struct experiment_commands {
     uint32_t line;
     unsigned first_word;
     int control, value, action; /* Either the first two or the last are EXPERIMENT_NONE. */
+    bool is_repair;
+    struct experiment_filter when;
+};
+
+/* One candidate for a role. The first that applies has the role, or else the last of its name. */
+struct experiment_role {
+    const char *name, *component, *host;
+    struct words label;
+    struct experiment_filter when;
+    struct experiment_guard guard;
+};
+
+enum plot_slot { PLOT_LOST, PLOT_LATENCY, PLOT_CAPACITY, PLOT_STRIP };
+#define PLOT_CHARTS PLOT_STRIP
+
+/* A `plot` or `strip` line. The last one of a slot that applies is drawn. */
+struct experiment_plot {
+    enum plot_slot slot;
+    int probe;           /* EXPERIMENT_NONE omits the chart. */
+    int total;           /* The probe of its `of=`, or EXPERIMENT_NONE. */
+    int64_t fixed_total; /* An `of=` that is a count, or 0. */
+    struct words label;
     struct experiment_filter when;
 };
 
@@ -189,6 +225,7 @@ struct experiment_scene {
 /* A bold first sentence and the rest, which may be empty. Both may have {placeholders}. */
 struct experiment_text {
     struct words headline, detail;
+    bool quotes_figures;
 };
 
 struct experiment_headline {
@@ -196,8 +233,8 @@ struct experiment_headline {
     struct experiment_filter when;
     char after[EXPERIMENT_FAULTS + 1]; /* The keys of the run's faults, in order. */
     bool after_any;                    /* The run may have other faults too, and in any order. */
+    uint32_t last_actions;             /* Its `last=`, which may include EXPERIMENT_REPAIR. */
     struct experiment_guard guard;
-    uint64_t moment_ns;
     uint32_t line;
 };
 
@@ -236,7 +273,7 @@ struct experiment {
     struct words title;
     const char *world; /* The lines that build the system. All others are blank. */
     struct experiment_control controls[EXPERIMENT_CONTROLS];
-    struct experiment_action actions[EXPERIMENT_ACTIONS];
+    struct experiment_action actions[EXPERIMENT_REPAIR + 1];
     struct experiment_commands commands[EXPERIMENT_COMMAND_LINES];
     struct experiment_probe probes[EXPERIMENT_PROBES];
     struct experiment_condition conditions[EXPERIMENT_CONDITIONS];
@@ -253,8 +290,10 @@ struct experiment {
     struct experiment_invariant invariants[RACE_INVARIANTS];
     struct experiment_column columns[EXPERIMENT_COLUMNS];
     int request_count, invariant_count, column_count;
-    int strip; /* The probe that each row draws over time, or EXPERIMENT_NONE. */
-    struct words strip_label;
+    struct experiment_headline phases[EXPERIMENT_PHASES]; /* The captions before a conclusion. */
+    struct experiment_plot plots[EXPERIMENT_PLOTS];
+    struct experiment_role roles[EXPERIMENT_ROLES];
+    int phase_count, plot_count, role_count;
     struct experiment_plan defaults;
     struct experiment_mask later; /* What the file itself marks as `later`. */
     struct experiment_mask unlisted;
@@ -267,12 +306,12 @@ struct experiment {
     int scene_count, timing_count, ending_count;
     struct tradeoffs *tradeoffs;    /* NULL without a trade-off table. */
     uint64_t seed;                  /* Unless it is 0, it replaces the world's seed. */
-    uint64_t moment_ns;             /* If it is unset too, the picture rests on the worst moment. */
+    uint64_t moment_ns;             /* When the caption concludes after a fault. */
     uint64_t warm_up_ns, settle_ns; /* For the plans that no timing matches. */
     uint64_t last_scheduled_ns;     /* The last command that each run has to cover, or 0. */
     struct error warnings[EXPERIMENT_WARNINGS]; /* About lines that seem to be misplaced. */
     int warning_count;
-    uint64_t length_ns; /* No fault comes later, and a run without one starts again there. */
+    uint64_t length_ns; /* The timeline shows half of it, and a run lasts at least so long. */
     uint64_t speed;     /* In thousandths of real time. */
     char **strings;     /* It owns all the strings above. */
     uint32_t string_count;
@@ -301,6 +340,9 @@ int experiment_find_action(const struct experiment *experiment, const char *key)
 int experiment_find_measured_metric(const struct experiment *experiment, const char *metric);
 const struct experiment_tour *experiment_find_tour(const struct experiment *experiment,
                                                    const char *name);
+
+/* Returns where the live run pauses, which is also the latest time of a fault. */
+uint64_t experiment_get_run_length_ns(const struct experiment *experiment);
 
 /* Returns whether the file offers the action on this tab, which may be EXPERIMENT_NONE. */
 bool experiment_lists_action(const struct experiment *experiment, int action, int tab);

@@ -14,11 +14,43 @@ void headline_list_fault_keys(char keys[EXPERIMENT_FAULTS + 1], const struct exp
     keys[count] = 0;
 }
 
+int headline_find_latest_fault(const struct experiment_plan *plan,
+                               const struct experiment_result *result)
+{
+    for (int i = plan->fault_count; i-- > 0;)
+        if (!bitset_contains(result->skipped, i))
+            return i;
+    return EXPERIMENT_NONE;
+}
+
 bool headline_matches_faults(const struct experiment_headline *headline, const char *keys)
 {
     if (headline->after_any)
         return keys[0] && strspn(headline->after, keys) == strlen(headline->after);
     return strcmp(keys, headline->after) == 0;
+}
+
+static bool matches_latest_action(const struct experiment_headline *line,
+                                  const struct experiment_plan *plan,
+                                  const struct experiment_result *result)
+{
+    int latest = headline_find_latest_fault(plan, result);
+    if (latest == EXPERIMENT_NONE)
+        return plan_matches_last_action(line->last_actions, NULL);
+    struct experiment_fault fault = plan->faults[latest];
+    if (fault.action == EXPERIMENT_REPAIR)
+        fault.repaired = result->operations[latest].action;
+    return plan_matches_last_action(line->last_actions, &fault);
+}
+
+/* A line without `after=` and `last=` matches any faults here. */
+static bool matches_fault_options(const struct experiment_headline *line, const char *keys,
+                                  const struct experiment_plan *plan,
+                                  const struct experiment_result *result)
+{
+    bool has_after = line->after_any || line->after[0];
+    return (!has_after || headline_matches_faults(line, keys)) &&
+           (!line->last_actions || matches_latest_action(line, plan, result));
 }
 
 const struct experiment_headline *headline_find(const struct experiment *experiment,
@@ -27,12 +59,33 @@ const struct experiment_headline *headline_find(const struct experiment *experim
 {
     char keys[EXPERIMENT_FAULTS + 1];
     headline_list_fault_keys(keys, experiment, plan, result);
+    /* A line with only `after=` assumes that its faults are still in effect. */
+    bool has_repair = strchr(keys, experiment->actions[EXPERIMENT_REPAIR].key[0]) != NULL;
     for (int i = 0; i < experiment->headline_count; i++) {
         const struct experiment_headline *headline = &experiment->headlines[i];
-        if (headline_matches_faults(headline, keys) &&
-            plan_meets_filter(experiment, plan, tab, &headline->when) &&
+        bool matches = headline->last_actions
+                           ? matches_fault_options(headline, keys, plan, result)
+                           : !has_repair && headline_matches_faults(headline, keys);
+        if (matches && plan_meets_filter(experiment, plan, tab, &headline->when) &&
             experiment_result_meets_guard(result, &headline->guard))
             return headline;
+    }
+    return NULL;
+}
+
+const struct experiment_headline *headline_find_phase(const struct experiment_run *run)
+{
+    const struct experiment *experiment = run->experiment;
+    struct experiment_plan past = run->plan;
+    char keys[EXPERIMENT_FAULTS + 1];
+    past.fault_count = run->next_fault;
+    headline_list_fault_keys(keys, experiment, &past, &run->result);
+    for (int i = 0; i < experiment->phase_count; i++) {
+        const struct experiment_headline *phase = &experiment->phases[i];
+        if (matches_fault_options(phase, keys, &past, &run->result) &&
+            plan_meets_filter(experiment, &past, EXPERIMENT_NONE, &phase->when) &&
+            experiment_run_meets_guard(run, &phase->guard))
+            return phase;
     }
     return NULL;
 }

@@ -8,10 +8,15 @@
 void headline_list_fault_keys(char keys[EXPERIMENT_FAULTS + 1], const struct experiment *experiment,
                               const struct experiment_plan *plan,
                               const struct experiment_result *result);
+/* Returns the index of the last of them in the plan, or EXPERIMENT_NONE. */
+int headline_find_latest_fault(const struct experiment_plan *plan,
+                               const struct experiment_result *result);
 bool headline_matches_faults(const struct experiment_headline *headline, const char *keys);
 /* Returns the first line that applies on this tab, or NULL. */
 const struct experiment_headline *headline_find(const struct experiment *experiment,
                                                 const struct experiment_plan *plan,
                                                 const struct experiment_result *result, int tab);
+/* Returns the first `phase` line that applies now, or NULL. */
+const struct experiment_headline *headline_find_phase(const struct experiment_run *run);
 
 #endif

@@ -34,6 +34,15 @@ bool loader_read_line(struct experiment_loader *loader);
 /* Checks that the last control has values, and applies its `default=`. */
 bool loader_finish_control(struct experiment_loader *loader);
 
+/* --- What is shown (read_display.c) ----------------------------------------------------------- */
+
+bool loader_read_measure(struct experiment_loader *loader);
+bool loader_read_strip(struct experiment_loader *loader);
+bool loader_read_plot(struct experiment_loader *loader);
+bool loader_read_view(struct experiment_loader *loader);
+bool loader_read_headline(struct experiment_loader *loader);
+bool loader_read_phase(struct experiment_loader *loader);
+
 /* --- The other lines (read_world.c) ----------------------------------------------------------- */
 
 /* Rejects an unknown command at once, before a later line fails because of it. */
@@ -101,6 +110,10 @@ bool loader_read_length(struct experiment_loader *loader);
 bool loader_read_until(struct experiment_loader *loader);
 bool loader_read_moment(struct experiment_loader *loader);
 bool loader_read_speed(struct experiment_loader *loader);
+/* Reads `OPTION=KEY,...` if it comes next. A key may also be `none`, `repair`, or `rp` for the
+ * repair of `p`. */
+bool loader_read_last_actions(struct experiment_loader *loader, const char *option,
+                              uint32_t *actions);
 bool loader_parse_moment(struct experiment_loader *loader, const char *word, uint64_t *moment_ns);
 
 /* --- Scenes (read_scene.c) and the trade-off table (read_tradeoffs.c) ------------------------- */

@@ -25,6 +25,32 @@ bool plan_has_control(const struct experiment *experiment, const struct experime
                              &experiment->controls[control].when);
 }
 
+bool plan_require_control(const struct experiment *experiment, const struct experiment_plan *plan,
+                          int control, struct error *error)
+{
+    if (plan_has_control(experiment, plan, control))
+        return true;
+    char settings[sizeof error->arguments[0]] = "";
+    struct experiment_plan needed = *plan;
+    uint32_t changed = 0;
+    plan_adjust_to_meet_filter(experiment, &needed, &experiment->controls[control].when);
+    for (int i = 0; i < control; i++)
+        if (needed.values[i] != plan->values[i])
+            changed |= bitset_make_single(i);
+    assert(changed != 0);
+    plan_append_settings(&TEXT(settings), experiment, &needed, changed);
+    return error_set(error, ERROR_EXPLORE_ABSENT, 0, experiment->controls[control].name, settings);
+}
+
+bool plan_lists_control(const struct experiment *experiment, const struct experiment_plan *plan,
+                        int tab, int control)
+{
+    return plan_has_control(experiment, plan, control) &&
+           (control == tab || plan->values[control] != experiment->defaults.values[control] ||
+            plan_meets_filter(experiment, plan, EXPERIMENT_NONE,
+                              &experiment->controls[control].listed));
+}
+
 static bool is_chosen_value_typed_number(const struct experiment *experiment,
                                          const struct experiment_plan *plan, int control)
 {
@@ -40,22 +66,36 @@ static bool plans_have_same_value(const struct experiment *experiment,
             a->numbers[control] == b->numbers[control]);
 }
 
+bool plan_starts_with_faults(const struct experiment_plan *plan,
+                             const struct experiment_plan *start)
+{
+    for (int i = 0; i < plan->fault_count && i < start->fault_count; i++) {
+        const struct experiment_fault *a = &plan->faults[i], *b = &start->faults[i];
+        if (a->action != b->action || a->repaired != b->repaired || a->time_ns != b->time_ns)
+            return false;
+    }
+    return plan->fault_count >= start->fault_count;
+}
+
 bool plan_has_same_faults(const struct experiment_plan *a, const struct experiment_plan *b)
 {
-    for (int i = 0; i < a->fault_count && i < b->fault_count; i++)
-        if (a->faults[i].action != b->faults[i].action ||
-            a->faults[i].time_ns != b->faults[i].time_ns)
+    return a->fault_count == b->fault_count && plan_starts_with_faults(a, b);
+}
+
+bool plan_has_same_values(const struct experiment *experiment, const struct experiment_plan *a,
+                          const struct experiment_plan *b)
+{
+    for (int i = 0; i < experiment->control_count; i++)
+        if (plan_has_control(experiment, a, i) && !plans_have_same_value(experiment, a, b, i))
             return false;
-    return a->fault_count == b->fault_count;
+    return true;
 }
 
 bool plan_equals(const struct experiment *experiment, const struct experiment_plan *a,
                  const struct experiment_plan *b)
 {
-    for (int i = 0; i < experiment->control_count; i++)
-        if (plan_has_control(experiment, a, i) && !plans_have_same_value(experiment, a, b, i))
-            return false;
-    return plan_has_same_faults(a, b);
+    return plan_has_same_values(experiment, a, b) && plan_has_same_faults(a, b) &&
+           a->moment_ns == b->moment_ns;
 }
 
 bool plan_has_all_typed_numbers(const struct experiment *experiment,
@@ -69,16 +109,27 @@ bool plan_has_all_typed_numbers(const struct experiment *experiment,
     return true;
 }
 
-bool plan_add_fault(struct experiment_plan *plan, int action, uint64_t time_ns)
+bool plan_insert_fault(struct experiment_plan *plan, struct experiment_fault fault)
 {
     assert(plan->fault_count >= 0 && plan->fault_count <= EXPERIMENT_FAULTS);
     if (plan->fault_count == EXPERIMENT_FAULTS)
         return false;
     int index = plan->fault_count++;
-    for (; index > 0 && plan->faults[index - 1].time_ns > time_ns; index--)
+    for (; index > 0 && plan->faults[index - 1].time_ns > fault.time_ns; index--)
         plan->faults[index] = plan->faults[index - 1];
-    plan->faults[index] = (struct experiment_fault){action, time_ns};
+    plan->faults[index] = fault;
     return true;
+}
+
+bool plan_add_fault(struct experiment_plan *plan, int action, uint64_t time_ns)
+{
+    return plan_insert_fault(plan, (struct experiment_fault){action, EXPERIMENT_NONE, time_ns});
+}
+
+void plan_drop_faults_after(struct experiment_plan *plan, uint64_t time_ns)
+{
+    while (plan_get_last_fault_ns(plan) > time_ns)
+        plan->fault_count--;
 }
 
 uint64_t plan_get_last_fault_ns(const struct experiment_plan *plan)
@@ -86,14 +137,24 @@ uint64_t plan_get_last_fault_ns(const struct experiment_plan *plan)
     return plan->fault_count ? plan->faults[plan->fault_count - 1].time_ns : 0;
 }
 
+bool plan_matches_last_action(uint32_t last_actions, const struct experiment_fault *last)
+{
+    if (!last)
+        return bitset_contains(last_actions, EXPERIMENT_ACTIONS);
+    return bitset_contains(last_actions, last->action) ||
+           (last->repaired != EXPERIMENT_NONE &&
+            bitset_contains(last_actions, EXPERIMENT_REPAIR_OF + last->repaired));
+}
+
 static uint64_t find_timing_ns(const struct experiment *experiment,
                                const struct experiment_plan *plan, bool is_warm_up)
 {
-    int last = plan->fault_count ? plan->faults[plan->fault_count - 1].action : EXPERIMENT_ACTIONS;
+    const struct experiment_fault *last =
+        plan->fault_count ? &plan->faults[plan->fault_count - 1] : NULL;
     for (int i = experiment->timing_count; i-- > 0;) {
         const struct experiment_timing *timing = &experiment->timings[i];
         if (timing->is_warm_up == is_warm_up &&
-            (!timing->last_actions || bitset_contains(timing->last_actions, last)) &&
+            (!timing->last_actions || plan_matches_last_action(timing->last_actions, last)) &&
             plan_meets_filter(experiment, plan, EXPERIMENT_NONE, &timing->when))
             return timing->time_ns;
     }
@@ -113,6 +174,8 @@ uint64_t plan_get_settle_ns(const struct experiment *experiment, const struct ex
 
 uint64_t plan_get_end_ns(const struct experiment *experiment, const struct experiment_plan *plan)
 {
+    if (plan->moment_ns)
+        return plan->moment_ns;
     uint64_t from_ns =
         plan->fault_count ? plan_get_last_fault_ns(plan) : plan_get_warm_up_ns(experiment, plan);
     uint64_t settle_ns = plan_get_settle_ns(experiment, plan);
@@ -124,7 +187,7 @@ uint64_t plan_get_end_ns(const struct experiment *experiment, const struct exper
 
 bool plan_has_ending(const struct experiment *experiment, const struct experiment_plan *plan)
 {
-    for (int i = 0; i < experiment->ending_count; i++)
+    for (int i = 0; !plan->moment_ns && i < experiment->ending_count; i++)
         if (plan_meets_filter(experiment, plan, EXPERIMENT_NONE, &experiment->endings[i].when))
             return true;
     return false;
@@ -216,19 +279,51 @@ int plan_parse_action_key(const struct experiment *experiment, const char *key, 
     return EXPERIMENT_NONE;
 }
 
+static bool parse_time_up_to(const char *word, uint64_t max_ns, uint64_t *time_ns,
+                             struct error *error)
+{
+    char max[32] = "";
+    if (!value_parse(word, UNIT_DURATION, NULL, time_ns, error))
+        return false;
+    plan_append_time(&TEXT(max), max_ns);
+    return *time_ns <= max_ns || error_set(error, ERROR_OUT_OF_RANGE, 0, word, "0s", max);
+}
+
+/* The result of a fault at the very end of a run comes later than that end. */
+bool plan_parse_moment(const struct experiment *experiment, struct experiment_plan *plan,
+                       const char *time, struct error *error)
+{
+    uint64_t time_ns,
+        max_ns = experiment_get_run_length_ns(experiment) + plan_get_settle_ns(experiment, plan);
+    if (!parse_time_up_to(time, max_ns, &time_ns, error))
+        return false;
+    plan->moment_ns = time_ns;
+    return true;
+}
+
+/* `r` repairs the latest fault, and `rp` the latest one with the key `p`. */
+static bool parse_fault_key(const struct experiment *experiment, const char *key,
+                            struct experiment_fault *fault, struct error *error)
+{
+    if ((key[0] == 'r' || key[0] == experiment->actions[EXPERIMENT_REPAIR].key[0]) &&
+        experiment_find_action(experiment, key) == EXPERIMENT_NONE) {
+        fault->action = EXPERIMENT_REPAIR;
+        fault->repaired = experiment_find_action(experiment, key + 1);
+        if (!key[1] || fault->repaired != EXPERIMENT_NONE)
+            return true;
+    }
+    fault->action = plan_parse_action_key(experiment, key, error);
+    return fault->action != EXPERIMENT_NONE;
+}
+
 static bool parse_and_add_fault(const struct experiment *experiment, struct experiment_plan *plan,
                                 const char *key, const char *time, struct error *error)
 {
-    int action = plan_parse_action_key(experiment, key, error);
-    uint64_t time_ns;
-    if (action == EXPERIMENT_NONE || !value_parse(time, UNIT_DURATION, NULL, &time_ns, error))
+    struct experiment_fault fault = {.repaired = EXPERIMENT_NONE};
+    if (!parse_fault_key(experiment, key, &fault, error) ||
+        !parse_time_up_to(time, experiment_get_run_length_ns(experiment), &fault.time_ns, error))
         return false;
-    if (time_ns > experiment->length_ns) {
-        char length[32];
-        plan_append_time(&TEXT(length), experiment->length_ns);
-        return error_set(error, ERROR_OUT_OF_RANGE, 0, time, "0s", length);
-    }
-    return plan_add_fault(plan, action, time_ns) ||
+    return plan_insert_fault(plan, fault) ||
            error_set(error, ERROR_EXPLORE_FAULTS, 0, GROUPED(EXPERIMENT_FAULTS));
 }
 
@@ -265,6 +360,27 @@ void plan_append_value(struct text *to, const struct experiment *experiment,
         text_add(to, experiment->controls[control].values[plan->values[control]].name);
 }
 
+void plan_append_settings(struct text *to, const struct experiment *experiment,
+                          const struct experiment_plan *plan, uint32_t controls)
+{
+    const char *separator = "";
+    for (int i = 0; i < experiment->control_count; i++) {
+        if (!bitset_contains(controls, i))
+            continue;
+        text_printf(to, "%s%s=", separator, experiment->controls[i].name);
+        plan_append_value(to, experiment, plan, i);
+        separator = " ";
+    }
+}
+
+void plan_append_fault_key(struct text *to, const struct experiment *experiment,
+                           const struct experiment_fault *fault)
+{
+    text_add(to, fault->action == EXPERIMENT_REPAIR ? "r" : experiment->actions[fault->action].key);
+    if (fault->repaired != EXPERIMENT_NONE)
+        text_add(to, experiment->actions[fault->repaired].key);
+}
+
 void plan_append_settings_and_faults(struct text *to, const struct experiment *experiment,
                                      const struct experiment_plan *plan, char separator)
 {
@@ -285,7 +401,13 @@ void plan_append_settings_and_faults(struct text *to, const struct experiment *e
         plan_append_value(to, experiment, plan, i);
     }
     for (int i = 0; i < plan->fault_count; i++) {
-        text_printf(to, "%c%s@", separator, experiment->actions[plan->faults[i].action].key);
+        text_add_char(to, separator);
+        plan_append_fault_key(to, experiment, &plan->faults[i]);
+        text_add(to, "@");
         plan_append_time(to, plan->faults[i].time_ns);
+    }
+    if (plan->moment_ns) {
+        text_printf(to, "%c@", separator);
+        plan_append_time(to, plan->moment_ns);
     }
 }

@@ -7,19 +7,34 @@
 /* A control exists if the plan meets its `when=`. */
 bool plan_has_control(const struct experiment *experiment, const struct experiment_plan *plan,
                       int control);
+/* Does the same, but sets an error that names the values with which the control would exist. */
+bool plan_require_control(const struct experiment *experiment, const struct experiment_plan *plan,
+                          int control, struct error *error);
+/* Returns whether the control has a tab while `tab` is selected. Its `listed=` never hides a
+ * control that is selected or changed. */
+bool plan_lists_control(const struct experiment *experiment, const struct experiment_plan *plan,
+                        int tab, int control);
 /* `tab` is the selected control. EXPERIMENT_NONE meets only a filter that names no tab. */
 bool plan_meets_filter(const struct experiment *experiment, const struct experiment_plan *plan,
                        int tab, const struct experiment_filter *filter);
 /* Returns whether two plans give the same run. Controls that do not exist are ignored. */
 bool plan_equals(const struct experiment *experiment, const struct experiment_plan *a,
                  const struct experiment_plan *b);
+bool plan_has_same_values(const struct experiment *experiment, const struct experiment_plan *a,
+                          const struct experiment_plan *b);
+bool plan_starts_with_faults(const struct experiment_plan *plan,
+                             const struct experiment_plan *start);
 bool plan_has_same_faults(const struct experiment_plan *a, const struct experiment_plan *b);
 /* Returns false while a typed value has no number. */
 bool plan_has_all_typed_numbers(const struct experiment *experiment,
                                 const struct experiment_plan *plan);
-/* Keeps the faults in the order of time. Returns false if the plan is full. */
+/* Both keep the faults in the order of time, and return false if the plan is full. */
+bool plan_insert_fault(struct experiment_plan *plan, struct experiment_fault fault);
 bool plan_add_fault(struct experiment_plan *plan, int action, uint64_t time_ns);
+void plan_drop_faults_after(struct experiment_plan *plan, uint64_t time_ns);
 uint64_t plan_get_last_fault_ns(const struct experiment_plan *plan); /* 0 without a fault. */
+/* `last` is NULL for a run without faults. */
+bool plan_matches_last_action(uint32_t last_actions, const struct experiment_fault *last);
 uint64_t plan_get_warm_up_ns(const struct experiment *experiment,
                              const struct experiment_plan *plan);
 uint64_t plan_get_settle_ns(const struct experiment *experiment,
@@ -39,6 +54,9 @@ const char *plan_get_picture_name(const struct experiment *experiment,
  * fault. On an error, the plan stays as it was. */
 bool plan_apply_setting_or_fault(const struct experiment *experiment, struct experiment_plan *plan,
                                  const char *word, int *control, struct error *error);
+/* Reads the TIME of `@TIME`. */
+bool plan_parse_moment(const struct experiment *experiment, struct experiment_plan *plan,
+                       const char *time, struct error *error);
 /* Chooses a value by its name, or a typed value by its number. */
 bool plan_choose_value(const struct experiment *experiment, struct experiment_plan *plan,
                        int control, const char *value, struct error *error);
@@ -54,6 +72,11 @@ void plan_adjust_to_meet_filter(const struct experiment *experiment, struct expe
 /* Appends the chosen value as plan_choose_value() reads it. */
 void plan_append_value(struct text *to, const struct experiment *experiment,
                        const struct experiment_plan *plan, int control);
+/* Appends `SETTING=VALUE` for this set of controls, with spaces between them. */
+void plan_append_settings(struct text *to, const struct experiment *experiment,
+                          const struct experiment_plan *plan, uint32_t controls);
+void plan_append_fault_key(struct text *to, const struct experiment *experiment,
+                           const struct experiment_fault *fault);
 /* Appends the words that lead from the defaults to the plan, each after a `separator`. */
 void plan_append_settings_and_faults(struct text *to, const struct experiment *experiment,
                                      const struct experiment_plan *plan, char separator);

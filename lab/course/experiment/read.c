@@ -13,6 +13,7 @@
 
 #define DEFAULT_SETTLE_NS (10 * SECOND_NS)
 #define DEFAULT_LENGTH_NS (120 * SECOND_NS)
+#define MIN_LIVE_NS       (300 * SECOND_NS)
 #define REAL_TIME_SPEED   1000
 
 /* --- Names ------------------------------------------------------------------------------------ */
@@ -133,6 +134,11 @@ static uint64_t find_max_warm_up_ns(const struct experiment *experiment)
     return max_ns;
 }
 
+uint64_t experiment_get_run_length_ns(const struct experiment *experiment)
+{
+    return max_u64(experiment->length_ns, find_max_warm_up_ns(experiment) + MIN_LIVE_NS);
+}
+
 static bool validate_parsed_experiment(struct experiment_loader *loader)
 {
     const struct experiment *experiment = loader->experiment;
@@ -209,7 +215,7 @@ static char *find_long_line_split_point(struct experiment_loader *loader, char *
             continue;
         for (unsigned i = 0; fits && i < words.count; i++)
             fits = words.words[i].quoted || !word_listed(command_word(&words, i), "at after every");
-        if (!fits || !word_listed(command_word(&words, 0), "value action also") ||
+        if (!fits || !word_listed(command_word(&words, 0), "value action action-repair also") ||
             (word_listed(command_word(&words, 0), "also") && command_value_of(&words, "when")))
             break;
         loader->command = words;
@@ -280,8 +286,9 @@ struct experiment *experiment_parse(const char *path, const char *source, size_t
     experiment->name = experiment->title.in[LANGUAGE_EN] =
         loader_copy_string(&loader, name, strlen(name));
     experiment->world = loader_copy_string(&loader, source, strlen(source));
-    experiment->strip = EXPERIMENT_NONE;
-    experiment->moment_ns = EXPERIMENT_MOMENT_UNSET;
+    experiment->actions[EXPERIMENT_REPAIR] =
+        (struct experiment_action){.key = "r", .label = {{"Repair", "복구"}}};
+    experiment->moment_ns = EXPERIMENT_MOMENT_END;
     experiment->settle_ns = DEFAULT_SETTLE_NS;
     experiment->speed = REAL_TIME_SPEED;
     for (int i = 0; i < EXPERIMENT_CONTROLS; i++)

@@ -1,9 +1,10 @@
-/* Reads each line that declares a setting, a fault, a measure or a text of an experiment. */
+/* Reads each line that declares a setting or a fault, and hands the other lines on. */
 #include <assert.h>
 #include <string.h>
 
 #include "lab/base/words/words.h"
 #include "lab/course/experiment/loader.h"
+#include "lab/course/experiment/roles.h"
 #include "lab/session/language/chain.h"
 #include "lab/session/language/commands.h"
 #include "lab/session/session.h"
@@ -41,7 +42,8 @@ static bool validate_commands_on_line(struct experiment_loader *loader)
         bool known = command_check(&part, 0, false, &loader->error) &&
                      check_no_semicolon(&part, verb, &loader->error);
         const struct verb *row = verb_find(name);
-        if (row && row->effect == EFFECT_FAULT && loader->owner.action != EXPERIMENT_NONE)
+        if (row && row->effect == EFFECT_FAULT && loader->owner.action != EXPERIMENT_NONE &&
+            !loader->owner.is_repair)
             loader->experiment->actions[loader->owner.action].is_harmful = true;
         if (loader->owner.control != EXPERIMENT_NONE && word_listed(name, "route edit"))
             loader->experiment->controls[loader->owner.control].changes_code = true;
@@ -76,6 +78,8 @@ static bool read_trailing_commands(struct experiment_loader *loader,
     commands->line = loader->command.line;
     commands->first_word = loader->word;
     commands->when = *when;
+    if (commands->is_repair)
+        experiment->actions[commands->action].has_repair_commands = true;
     return true;
 }
 
@@ -125,6 +129,9 @@ static bool read_control_line(struct experiment_loader *loader)
             if (!loader_parse_when_filter(loader, option, &control.when))
                 return false;
             has_when = true;
+        } else if ((option = loader_accept_option(loader, "listed"))) {
+            if (!loader_parse_when_filter(loader, option, &control.listed))
+                return false;
         } else if ((option = loader_accept_option(loader, "default"))) {
             loader->default_name = loader_copy_string(loader, option, strlen(option));
         } else if (loader_accept_flag(loader, "later")) {
@@ -190,8 +197,7 @@ static bool read_named_value_line(struct experiment_loader *loader)
     struct experiment_control *control = get_control_accepting_values(loader);
     struct experiment_value value = {0};
     if (!control ||
-        !loader_check_list_capacity(loader, control->value_count, EXPERIMENT_NAMED_VALUES,
-                                    "value") ||
+        !loader_check_list_capacity(loader, control->value_count, EXPERIMENT_VALUES, "value") ||
         !loader_read_name(loader, &value.name))
         return false;
     if (experiment_find_value(control, value.name) != EXPERIMENT_NONE)
@@ -207,7 +213,9 @@ static bool read_typed_value_line(struct experiment_loader *loader)
     const char *range;
     char min_words[32] = "";
     uint64_t min, max;
-    if (!control || !loader_read_word(loader, &range))
+    if (!control ||
+        !loader_check_list_capacity(loader, control->value_count, EXPERIMENT_VALUES, "value") ||
+        !loader_read_word(loader, &range))
         return false;
     const char *dots = strstr(range, "..");
     text_add_bytes(&TEXT(min_words), range, dots ? (size_t)(dots - range) : 0);
@@ -231,6 +239,16 @@ static bool read_typed_value_line(struct experiment_loader *loader)
 
 /* --- Actions ---------------------------------------------------------------------------------- */
 
+static void name_default_roles(struct experiment_loader *loader, struct experiment_action *action)
+{
+    for (enum language language = 0; language < LANGUAGES; language++) {
+        char label[COMMAND_BYTES] = "";
+        roles_append_label(&TEXT(label), loader->experiment, ROLES_DEFAULT, &action->role_label,
+                           language);
+        action->label.in[language] = loader_copy_string(loader, label, strlen(label));
+    }
+}
+
 static bool read_action_line(struct experiment_loader *loader)
 {
     struct experiment *experiment = loader->experiment;
@@ -247,8 +265,11 @@ static bool read_action_line(struct experiment_loader *loader)
     if (experiment_find_action(experiment, key) != EXPERIMENT_NONE)
         return loader_fail_with_error(loader, ERROR_LESSON_TWICE, key, NULL);
     action.key[0] = key[0];
-    if (!loader_read_label(loader, &action.label))
+    if (key[0] == 'r') /* Released files use this key, so the repair yields it. */
+        experiment->actions[EXPERIMENT_REPAIR].key[0] = 'F';
+    if (!loader_read_label(loader, &action.role_label))
         return false;
+    name_default_roles(loader, &action);
     for (;;) {
         if (!loader_read_move_options(loader, &action))
             return false;
@@ -277,130 +298,38 @@ static bool read_action_line(struct experiment_loader *loader)
     return read_trailing_commands(loader, &(struct experiment_filter){0}, !action.wait_ns);
 }
 
-/* --- What is shown ---------------------------------------------------------------------------- */
-
-/* Reads the `when=` and `tab=` words that come next. */
-static bool read_filter_options(struct experiment_loader *loader, struct experiment_filter *filter)
+static bool read_repair_line(struct experiment_loader *loader)
 {
-    for (const char *words;;) {
-        if ((words = loader_accept_option(loader, "when"))) {
-            if (!loader_parse_when_filter(loader, words, filter))
-                return false;
-        } else if ((words = loader_accept_option(loader, "tab"))) {
-            if (!loader_parse_tab_filter(loader, words, filter))
-                return false;
-        } else {
-            return true;
-        }
-    }
+    if (loader->owner.action == EXPERIMENT_NONE || loader->owner.is_repair)
+        return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "action-repair", "action");
+    loader->owner.is_repair = true;
+    return loader_read_label(loader,
+                             &loader->experiment->actions[loader->owner.action].repair_label) &&
+           read_trailing_commands(loader, &(struct experiment_filter){0}, false);
 }
 
-static bool read_measure_line(struct experiment_loader *loader)
+static bool read_copied_word(struct experiment_loader *loader, const char **word)
 {
-    struct experiment *experiment = loader->experiment;
-    struct experiment_measure measure = {.red = EXPERIMENT_NONE, .blank = EXPERIMENT_NONE};
-    const char *metric;
-    bool before = false;
-    if (!loader_check_list_capacity(loader, experiment->measure_count, EXPERIMENT_MEASURES,
-                                    "measure") ||
-        !loader_read_word(loader, &metric) ||
-        (measure.probe = loader_add_measured_metric(loader, metric)) == EXPERIMENT_NONE ||
-        !loader_read_label(loader, &measure.label))
+    if (!loader_read_word(loader, word))
         return false;
-    for (unsigned start = 0; start != loader->word;) {
-        start = loader->word;
-        before |= loader_accept_flag(loader, "before");
-        /* No setting has this index, so no tab shows the column, and only JSON has the figure. */
-        if (loader_accept_flag(loader, "unlisted"))
-            measure.when.tabs = bitset_make_single(EXPERIMENT_CONTROLS);
-        if (!read_filter_options(loader, &measure.when) ||
-            !loader_read_measure_options(loader, &measure))
-            return false;
-    }
-    /* A metric has one figure in a row, in sentences and in JSON, so it has one moment. */
-    for (int i = 0; i < experiment->measure_count; i++)
-        if (experiment->measures[i].probe == measure.probe &&
-            experiment->probes[measure.probe].before != before)
-            return loader_fail_with_error(loader, ERROR_LESSON_TWICE, metric, NULL);
-    experiment->probes[measure.probe].before = before;
-    for (int tab = 0; tab < EXPERIMENT_CONTROLS; tab++) {
-        int count = 0;
-        for (int i = 0; i < experiment->measure_count; i++)
-            count += !experiment->measures[i].when.tabs ||
-                     bitset_contains(experiment->measures[i].when.tabs, tab);
-        if ((!measure.when.tabs || bitset_contains(measure.when.tabs, tab)) &&
-            !loader_check_list_capacity(loader, count, EXPERIMENT_VISIBLE_MEASURES, "measure"))
-            return false;
-    }
-    experiment->measures[experiment->measure_count++] = measure;
-    return loader_expect_end_of_line(loader);
-}
-
-static bool read_sparkline_metric_line(struct experiment_loader *loader)
-{
-    struct experiment *experiment = loader->experiment;
-    const char *metric;
-    if (experiment->strip != EXPERIMENT_NONE)
-        return loader_fail_with_error(loader, ERROR_LESSON_TWICE, "strip", NULL);
-    return loader_read_word(loader, &metric) &&
-           (experiment->strip = loader_add_measured_metric(loader, metric)) != EXPERIMENT_NONE &&
-           loader_read_label(loader, &experiment->strip_label) && loader_expect_end_of_line(loader);
-}
-
-static bool read_view_line(struct experiment_loader *loader)
-{
-    struct experiment *experiment = loader->experiment;
-    const char *name;
-    if (!loader_check_list_capacity(loader, experiment->view_count, EXPERIMENT_VIEWS, "view"))
-        return false;
-    struct experiment_view *view = &experiment->views[experiment->view_count++];
-    return loader_read_word(loader, &name) && loader_parse_view_name(loader, name, &view->name) &&
-           read_filter_options(loader, &view->when) && loader_expect_end_of_line(loader);
-}
-
-static bool read_headline_fault_keys_option(struct experiment_loader *loader,
-                                            struct experiment_headline *headline)
-{
-    const char *keys = loader_accept_option(loader, "after");
-    char key[NAME_BYTES];
-    if (keys && strcmp(keys, "any") == 0) {
-        headline->after_any = true;
-        return true;
-    }
-    if (keys && keys[0] == '+') {
-        headline->after_any = true;
-        keys++;
-    }
-    for (int count = 0; keys && text_list_next(&keys, key, sizeof key); count++) {
-        if (!loader_check_list_capacity(loader, count, EXPERIMENT_FAULTS, "after") ||
-            plan_parse_action_key(loader->experiment, key, &loader->error) == EXPERIMENT_NONE)
-            return loader_fail_at_last_word(loader);
-        headline->after[count] = key[0];
-    }
+    *word = loader_copy_string(loader, *word, strlen(*word));
     return true;
 }
 
-static bool read_headline_line(struct experiment_loader *loader)
+static bool read_role_line(struct experiment_loader *loader)
 {
     struct experiment *experiment = loader->experiment;
-    struct experiment_headline headline = {.moment_ns = EXPERIMENT_MOMENT_UNSET,
-                                           .line = loader->command.line};
-    if (!loader_check_list_capacity(loader, experiment->headline_count, EXPERIMENT_HEADLINES,
-                                    "headline"))
+    struct experiment_role role = {0};
+    if (!loader_check_list_capacity(loader, experiment->role_count, EXPERIMENT_ROLES,
+                                    "action-role") ||
+        !loader_read_name(loader, &role.name) || !loader_read_label(loader, &role.label) ||
+        !loader_read_when_options(loader, &role.when) || !loader_read_guard(loader, &role.guard) ||
+        !read_copied_word(loader, &role.component) ||
+        (loader_accept_flag(loader, "on") && !read_copied_word(loader, &role.host)))
         return false;
-    for (unsigned start = 0; start != loader->word;) {
-        start = loader->word;
-        if (!read_filter_options(loader, &headline.when) ||
-            !read_headline_fault_keys_option(loader, &headline) ||
-            !loader_read_guard(loader, &headline.guard))
-            return false;
-        const char *moment = loader_accept_option(loader, "moment");
-        if (moment && !loader_parse_moment(loader, moment, &headline.moment_ns))
-            return false;
-    }
-    if (!loader_read_headline_and_detail(loader, EXPERIMENT_NONE, &headline.text))
-        return false;
-    experiment->headlines[experiment->headline_count++] = headline;
+    experiment->roles[experiment->role_count++] = role;
+    for (int i = 0; i < experiment->action_count; i++)
+        name_default_roles(loader, &experiment->actions[i]);
     return loader_expect_end_of_line(loader);
 }
 
@@ -409,15 +338,19 @@ bool loader_read_line(struct experiment_loader *loader)
     static const struct {
         const char *name;
         bool (*read)(struct experiment_loader *loader);
-    } lines[] = {{"view", read_view_line},
+    } lines[] = {{"view", loader_read_view},
                  {"control", read_control_line},
                  {"value", read_named_value_line},
                  {"typed", read_typed_value_line},
                  {"also", read_additional_commands_line},
                  {"action", read_action_line},
-                 {"measure", read_measure_line},
-                 {"strip", read_sparkline_metric_line},
-                 {"headline", read_headline_line},
+                 {"action-repair", read_repair_line},
+                 {"action-role", read_role_line},
+                 {"plot", loader_read_plot},
+                 {"phase", loader_read_phase},
+                 {"measure", loader_read_measure},
+                 {"strip", loader_read_strip},
+                 {"headline", loader_read_headline},
                  {"warm-up", loader_read_warm_up},
                  {"settle", loader_read_settle},
                  {"length", loader_read_length},

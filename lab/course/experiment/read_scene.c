@@ -39,9 +39,8 @@ bool loader_read_scene(struct experiment_loader *loader)
         !read_scene_tab(loader, &scene) || !loader_read_label(loader, &scene.button) ||
         !loader_read_changes(loader, &scene.plan, &scene.controls, &(int){0}))
         return false;
-    if (!plan_has_control(experiment, &scene.plan, scene.tab))
-        return loader_fail_with_error(loader, ERROR_EXPLORE_ABSENT,
-                                      experiment->controls[scene.tab].name, NULL);
+    if (!plan_require_control(experiment, &scene.plan, scene.tab, &loader->error))
+        return loader_fail_at_last_word(loader);
     experiment->scenes[experiment->scene_count++] = scene;
     return true;
 }

@@ -25,14 +25,26 @@ static bool read_duration_argument(struct experiment_loader *loader, uint64_t mi
            parse_duration_argument(loader, word, min_ns, time_ns);
 }
 
-static bool read_last_actions_option(struct experiment_loader *loader, uint32_t *actions)
+static int parse_last_action(struct experiment_loader *loader, const char *key)
 {
-    const char *keys = loader_accept_option(loader, "after");
+    if (strcmp(key, "none") == 0)
+        return EXPERIMENT_ACTIONS;
+    if (strcmp(key, "repair") == 0)
+        return EXPERIMENT_REPAIR;
+    int repaired =
+        key[0] == 'r' ? experiment_find_action(loader->experiment, key + 1) : EXPERIMENT_NONE;
+    if (repaired != EXPERIMENT_NONE)
+        return EXPERIMENT_REPAIR_OF + repaired;
+    return plan_parse_action_key(loader->experiment, key, &loader->error);
+}
+
+bool loader_read_last_actions(struct experiment_loader *loader, const char *option,
+                              uint32_t *actions)
+{
+    const char *keys = loader_accept_option(loader, option);
     char key[NAME_BYTES];
     while (keys && text_list_next(&keys, key, sizeof key)) {
-        int action = strcmp(key, "none") == 0
-                         ? EXPERIMENT_ACTIONS
-                         : plan_parse_action_key(loader->experiment, key, &loader->error);
+        int action = parse_last_action(loader, key);
         if (action == EXPERIMENT_NONE)
             return loader_fail_at_last_word(loader);
         *actions |= bitset_make_single(action);
@@ -55,7 +67,7 @@ static bool read_timing_line(struct experiment_loader *loader, bool is_warm_up,
     for (unsigned start = 0; start != loader->word;) {
         start = loader->word;
         if (!loader_read_when_options(loader, &timing.when) ||
-            (!is_warm_up && !read_last_actions_option(loader, &timing.last_actions)))
+            (!is_warm_up && !loader_read_last_actions(loader, "after", &timing.last_actions)))
             return false;
     }
     if (!loader_check_list_capacity(loader, experiment->timing_count, EXPERIMENT_TIMINGS,
@@ -97,8 +109,10 @@ bool loader_read_until(struct experiment_loader *loader)
 
 bool loader_parse_moment(struct experiment_loader *loader, const char *word, uint64_t *moment_ns)
 {
-    *moment_ns = EXPERIMENT_MOMENT_END;
-    return strcmp(word, "end") == 0 || parse_duration_argument(loader, word, 0, moment_ns);
+    bool is_recovery = strcmp(word, "recovery") == 0;
+    *moment_ns = is_recovery ? EXPERIMENT_MOMENT_RECOVERY : EXPERIMENT_MOMENT_END;
+    return is_recovery || strcmp(word, "end") == 0 ||
+           parse_duration_argument(loader, word, 0, moment_ns);
 }
 
 bool loader_read_moment(struct experiment_loader *loader)

@@ -89,9 +89,8 @@ static bool read_next_stop_changes(struct experiment_loader *loader)
         }
     }
     if (next->tab != EXPERIMENT_NONE &&
-        !plan_has_control(loader->experiment, &next->plan, next->tab))
-        return loader_fail_with_error(loader, ERROR_EXPLORE_ABSENT,
-                                      loader->experiment->controls[next->tab].name, NULL);
+        !plan_require_control(loader->experiment, &next->plan, next->tab, &loader->error))
+        return loader_fail_at_last_word(loader);
     return true;
 }
 

@@ -294,10 +294,9 @@ static bool validate_cell_settings(struct experiment_loader *loader, struct trad
                       option->name);
             return loader_fail_at_line(loader, column->line);
         }
-        if (bitset_contains(option->controls, i) && !plan_has_control(experiment, &plan, i)) {
-            error_set(&loader->error, ERROR_EXPLORE_ABSENT, 0, experiment->controls[i].name);
+        if (bitset_contains(option->controls, i) &&
+            !plan_require_control(experiment, &plan, i, &loader->error))
             return loader_fail_at_line(loader, option->line);
-        }
     }
     return true;
 }

@@ -152,7 +152,7 @@ int loader_add_measured_metric(struct experiment_loader *loader, const char *met
 struct placeholder_check {
     struct experiment_loader *loader;
     int tab;
-    bool failed;
+    bool failed, has_metric;
 };
 
 /* A placeholder is a control's name, a metric, or a metric in another row: `15s:cache.keys`. */
@@ -167,6 +167,7 @@ static bool check_placeholder(void *user, const char *placeholder, struct text *
         return true;
     if (experiment_is_stepper(experiment) && word_listed(placeholder, "orders broken"))
         return true; /* These two are the counts of the search. */
+    check->has_metric = true;
     if (colon)
         text_add_bytes(&TEXT(row), placeholder, (size_t)(colon - placeholder));
     if (colon && (check->tab == EXPERIMENT_NONE || experiment_is_stepper(experiment) ||
@@ -181,7 +182,7 @@ static bool check_placeholder(void *user, const char *placeholder, struct text *
 bool loader_read_headline_and_detail(struct experiment_loader *loader, int tab,
                                      struct experiment_text *text)
 {
-    struct placeholder_check check = {loader, tab, false};
+    struct placeholder_check check = {.loader = loader, .tab = tab};
     struct words whole = {{"", ""}};
     if (!loader_read_text(loader, TEXT_MAX_CELLS, &whole))
         return false;
@@ -193,6 +194,7 @@ bool loader_read_headline_and_detail(struct experiment_loader *loader, int tab,
         text->headline.in[language] = loader_copy_string(loader, words, bytes);
         text->detail.in[language] = words + bytes + strspn(words + bytes, " ");
     }
+    text->quotes_figures = check.has_metric;
     return !check.failed;
 }
 

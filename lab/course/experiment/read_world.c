@@ -77,7 +77,8 @@ static bool check_detached_commands(struct experiment_loader *loader, const char
     for (struct script_cursor cursor = {.rest = source};
          script_next_line(&cursor, &line) && (size_t)(line.text - source) < world_bytes;) {
         bool is_value = line_text_after(line.text, "value") || line_text_after(line.text, "typed");
-        bool starts_owner = is_value || line_text_after(line.text, "action");
+        bool starts_owner = is_value || line_text_after(line.text, "action") ||
+                            line_text_after(line.text, "action-repair");
         uint32_t column = 1 + (uint32_t)strspn(line.text, " \t");
         if (line_text_after(line.text, "control")) {
             control++;

@@ -4,46 +4,12 @@
 #include <assert.h>
 #include <string.h>
 
-#include "lab/base/words/words.h"
-#include "lab/session/language/chain.h"
 #include "lab/session/snapshot/metric_name.h"
 #include "lab/session/snapshot/status.h"
 #include "sim/client/downtime.h"
 #include "sim/engine/minmax.h"
 
-#define POLL_NS (50 * MS_NS) /* How often the `until` lines are evaluated. */
-
 /* --- Commands --------------------------------------------------------------------------------- */
-
-bool experiment_get_next_commands(const struct experiment *experiment,
-                                  const struct experiment_plan *plan, int action, int *index,
-                                  struct command *command)
-{
-    while (*index < experiment->command_count) {
-        const struct experiment_commands *commands = &experiment->commands[(*index)++];
-        int control = commands->control;
-        if (commands->action != action ||
-            !plan_meets_filter(experiment, plan, EXPERIMENT_NONE, &commands->when) ||
-            (control != EXPERIMENT_NONE && (plan->values[control] != commands->value ||
-                                            !plan_has_control(experiment, plan, control))))
-            continue;
-        bool is_typed = control != EXPERIMENT_NONE &&
-                        experiment->controls[control].values[commands->value].is_typed;
-        char line[2 * COMMAND_BYTES] = "";
-        struct text text = TEXT(line);
-        const char *rest = commands->source;
-        for (const char *braces; is_typed && (braces = strstr(rest, "{}")); rest = braces + 2) {
-            text_add_bytes(&text, rest, (size_t)(braces - rest));
-            text_add_i64(&text, plan->numbers[control]);
-        }
-        text_add(&text, rest);
-        struct command whole;
-        language_split(&whole, line, commands->line, &(struct error){0});
-        command_tail(command, &whole, whole.count ? commands->first_word : 0);
-        return true;
-    }
-    return false;
-}
 
 static bool record_run_failure(struct experiment_run *run, const struct command *command,
                                const struct error *error)
@@ -54,12 +20,12 @@ static bool record_run_failure(struct experiment_run *run, const struct command 
     return false;
 }
 
-static bool run_plan_commands(struct experiment_run *run, int action)
+static bool run_operation_commands(struct experiment_run *run, struct plan_operation operation)
 {
-    struct command command;
+    struct operation_cursor cursor = {
+        .experiment = run->experiment, .plan = &run->plan, .operation = operation};
     struct error error;
-    for (int i = 0;
-         experiment_get_next_commands(run->experiment, &run->plan, action, &i, &command);)
+    for (struct command command; operation_next_line(&cursor, &command);)
         if (!session_command(run->session, &command, &error))
             return record_run_failure(run, &command, &error);
     return true;
@@ -74,119 +40,10 @@ bool experiment_needs_warm_mark(const struct experiment *experiment,
     return false;
 }
 
-/* --- Faults ----------------------------------------------------------------------------------- */
-
-/* Returns false if the command names no component. `*id` is 0 if the named one does not exist. */
-static bool find_command_target(const struct world *world, const struct command *command,
-                                unsigned verb, uint32_t *id)
-{
-    const char *name = command_word(command, verb), *target = command_word(command, verb + 1);
-    const struct verb *row = verb_find(name);
-    char owner[2 * NAME_BYTES] = "";
-    if (!row || (row->target == ACTS_ON_ANY && !word_listed(name, "tell set edit break remove")))
-        return false;
-    text_add_bytes(&TEXT(owner), target, strcspn(target, ".~"));
-    *id = component_find(world, owner);
-    return !strchr(owner, '=') && strcmp(owner, "all") != 0;
-}
-
-static bool host_has_scheduled_command(const struct experiment_run *run, uint32_t machine)
-{
-    for (int i = 0; i < run->busy_host_count; i++)
-        if (run->busy_hosts[i].machine == machine &&
-            run->busy_hosts[i].until_ns > session_now(run->session))
-            return true;
-    return false;
-}
-
-/* A second fault would make the first one's scheduled restart fail. */
-static bool conflicts_with_scheduled_command(const struct experiment_run *run, const char *name,
-                                             const struct component *target)
-{
-    const struct verb *verb = verb_find(name);
-    return verb->effect == EFFECT_FAULT && verb->target != ACTS_ON_LINK &&
-           target->kind != KIND_ROUTE && host_has_scheduled_command(run, target->machine);
-}
-
-static bool can_apply_command_to_component(const char *name, const struct component *target)
-{
-    const struct verb *verb = verb_find(name);
-    if (verb->effect == EFFECT_RECOVERY && (verb->flags & VERB_STARTS))
-        return !target->up || target->paused;
-    if (verb->target == ACTS_ON_LINK || target->kind == KIND_ROUTE) /* Neither can be down. */
-        return true;
-    if (target->paused && strcmp(name, "pause") == 0)
-        return false;
-    return target->up || (verb->effect != EFFECT_FAULT && strcmp(name, "tell") != 0);
-}
-
-static bool are_action_targets_valid(const struct experiment_run *run, int action,
-                                     bool checks_state)
-{
-    const struct experiment *experiment = run->experiment;
-    const struct world *world = session_variant(run->session, 0)->world;
-    struct command line, part;
-    uint32_t id;
-    bool has_changed_state = false;
-    if (!plan_meets_filter(experiment, &run->plan, EXPERIMENT_NONE,
-                           &experiment->actions[action].when))
-        return false;
-    for (int i = 0; experiment_get_next_commands(experiment, &run->plan, action, &i, &line);)
-        for (struct command_chain chain = {.line = &line}; command_chain_next(&chain, &part);) {
-            const char *verb = command_word(&part, 0);
-            if (word_listed(verb, "add machine route"))
-                return true; /* The later commands may name what this one creates. */
-            if (!find_command_target(world, &part, 0, &id))
-                continue;
-            if (!id)
-                return false;
-            const struct component *target = component_at(world, id);
-            if (checks_state &&
-                (conflicts_with_scheduled_command(run, verb, target) ||
-                 (!has_changed_state && !can_apply_command_to_component(verb, target))))
-                return false;
-            /* After a stop or a start, the next commands meet another state than this one. */
-            if (verb_has(verb, VERB_STARTS | VERB_INTERRUPTS) && !verb_has(verb, VERB_PARTITIONS))
-                has_changed_state = true;
-        }
-    return true;
-}
-
-bool experiment_run_has_action_targets(const struct experiment_run *run, int action)
-{
-    return are_action_targets_valid(run, action, false);
-}
-
-bool experiment_run_allows_action(const struct experiment_run *run, int action)
-{
-    for (int i = 0; run->experiment->actions[action].once && i < run->next_fault; i++)
-        if (run->plan.faults[i].action == action && !bitset_contains(run->result.skipped, i))
-            return false;
-    return are_action_targets_valid(run, action, true);
-}
-
-static void record_hosts_with_scheduled_commands(struct experiment_run *run, int action)
-{
-    const struct world *world = session_variant(run->session, 0)->world;
-    const int max = sizeof run->busy_hosts / sizeof *run->busy_hosts;
-    struct command line, part;
-    uint64_t delay_ns;
-    uint32_t id;
-    for (int i = 0; experiment_get_next_commands(run->experiment, &run->plan, action, &i, &line);)
-        for (struct command_chain chain = {.line = &line}; command_chain_next(&chain, &part);)
-            if (run->busy_host_count < max && strcmp(command_word(&part, 0), "after") == 0 &&
-                value_parse(command_word(&part, 1), UNIT_DURATION, NULL, &delay_ns,
-                            &(struct error){0}) &&
-                find_command_target(world, &part, 2, &id) && id)
-                run->busy_hosts[run->busy_host_count++] = (struct busy_host){
-                    component_at(world, id)->machine, session_now(run->session) + delay_ns};
-}
-
 bool experiment_run_apply_action_unchecked(struct experiment_run *run, int action)
 {
     assert(action >= 0 && action < run->experiment->action_count);
-    record_hosts_with_scheduled_commands(run, action);
-    return run_plan_commands(run, action);
+    return run_operation_commands(run, experiment_run_resolve_action(run, action));
 }
 
 /* --- The run ---------------------------------------------------------------------------------- */
@@ -196,10 +53,59 @@ static void store_measured_metric_values(struct experiment_run *run, bool before
     const struct experiment *experiment = run->experiment;
     for (int i = 0; i < experiment->probe_count; i++) {
         const struct experiment_probe *probe = &experiment->probes[i];
-        if (before == (probe->before && run->plan.fault_count) &&
-            session_figure(run->session, probe->metric, &run->result.figures[i]))
+        /* A `before` figure follows the run until the first fault, and then stays. */
+        if (probe->before ? run->next_fault > 0 : before)
+            continue;
+        run->result.known &= ~(UINT64_C(1) << i);
+        if (session_figure(run->session, probe->metric, &run->result.figures[i]))
             run->result.known |= UINT64_C(1) << i;
     }
+}
+
+static struct experiment_damage measure_damage(const struct experiment_run *run)
+{
+    struct world *world = session_variant(run->session, 0)->world;
+    struct system_status status = {0};
+    status_take(&status, world, NULL);
+    return (struct experiment_damage){.lost =
+                                          status_is_wrong(&status) ? 0 : status.values[STATUS_LOST],
+                                      .failed = status.values[STATUS_FAILURES],
+                                      .downtime_ns = downtime_ns(world),
+                                      .is_down = downtime_is_ongoing(world)};
+}
+
+/* An outage is reported whole, even if a repair or another fault comes in the middle of it. */
+static void reset_damage_baseline(struct experiment_run *run)
+{
+    struct experiment_damage *baseline = &run->result.baseline, now = measure_damage(run);
+    if (now.is_down) {
+        now.downtime_ns = baseline->downtime_ns;
+        now.failed = baseline->failed;
+    }
+    *baseline = now;
+}
+
+static void apply_next_fault(struct experiment_run *run)
+{
+    const struct experiment_fault *fault = &run->plan.faults[run->next_fault];
+    struct plan_operation operation;
+    bool is_possible;
+    if (run->next_fault == 0)
+        store_measured_metric_values(run, true);
+    if (fault->action == EXPERIMENT_REPAIR) {
+        is_possible = experiment_run_find_repair(run, fault->repaired, &operation);
+    } else {
+        operation = experiment_run_resolve_action(run, fault->action);
+        is_possible = experiment_run_allows_action(run, fault->action);
+    }
+    if (is_possible) {
+        reset_damage_baseline(run);
+        experiment_run_record_operation(run, operation);
+        run_operation_commands(run, operation);
+    } else {
+        run->result.skipped |= bitset_make_single(run->next_fault);
+    }
+    run->next_fault++;
 }
 
 bool experiment_run_open(struct experiment_run *run, const struct experiment *experiment,
@@ -212,14 +118,15 @@ bool experiment_run_open(struct experiment_run *run, const struct experiment *ex
                                    .is_warm = !experiment_needs_warm_mark(experiment, plan)};
     options.file = experiment->path;
     options.seed = experiment->seed;
-    options.events_max = EXPERIMENT_MAX_EVENTS;
+    if (!options.events_max)
+        options.events_max = EXPERIMENT_MAX_EVENTS;
     run->session = session_open(experiment->world, strlen(experiment->world), &options, &error);
     if (!run->session)
         return record_run_failure(run, NULL, &error);
     if (session_build(run->session) == SESSION_FAILED)
         return record_run_failure(run, session_failed_command(run->session),
                                   session_error(run->session));
-    if (!run_plan_commands(run, EXPERIMENT_NONE))
+    if (!run_operation_commands(run, (struct plan_operation){.action = EXPERIMENT_NONE}))
         return false;
     /* A peak is tracked only from the first time that it is asked for. */
     for (int i = 0; i < experiment->probe_count; i++)
@@ -260,30 +167,33 @@ bool experiment_run_advance(struct experiment_run *run, uint64_t until_ns, uint6
             run->is_warm = true;
             continue;
         }
-        if (run->next_fault == 0)
-            store_measured_metric_values(run, true);
-        if (experiment_run_allows_action(run, fault->action))
-            experiment_run_apply_action_unchecked(run, fault->action);
-        else
-            run->result.skipped |= bitset_make_single(run->next_fault);
-        run->next_fault++;
+        apply_next_fault(run);
     }
     return true;
 }
 
-static bool evaluate_run_condition(const struct experiment_run *run, int condition)
+bool experiment_run_meets_condition(const struct experiment_run *run, int condition)
 {
     return session_holds_in(run->session, 0, run->experiment->conditions[condition].text,
                             &(struct value){0}, &(bool){false});
 }
 
-static bool has_reached_ending(const struct experiment_run *run)
+bool experiment_run_meets_guard(const struct experiment_run *run,
+                                const struct experiment_guard *guard)
+{
+    for (int i = 0; i < guard->count; i++)
+        if (!experiment_run_meets_condition(run, guard->conditions[i]))
+            return false;
+    return true;
+}
+
+bool experiment_run_has_reached_ending(const struct experiment_run *run)
 {
     const struct experiment *experiment = run->experiment;
     for (int i = 0; i < experiment->ending_count; i++)
         if (plan_meets_filter(experiment, &run->plan, EXPERIMENT_NONE,
                               &experiment->endings[i].when) &&
-            evaluate_run_condition(run, experiment->endings[i].condition))
+            experiment_run_meets_condition(run, experiment->endings[i].condition))
             return true;
     return false;
 }
@@ -297,13 +207,13 @@ bool experiment_run_advance_to_end(struct experiment_run *run, uint64_t max_even
     uint64_t first_event = session_events(run->session);
     run->polled_ns = max_u64(run->polled_ns, plan_get_last_fault_ns(&run->plan));
     while (run->polled_ns < end_ns && !run->result.ended_early_ns && !run->result.error.id) {
-        uint64_t poll_ns = min_u64(run->polled_ns + POLL_NS, end_ns);
+        uint64_t poll_ns = min_u64(run->polled_ns + EXPERIMENT_POLL_NS, end_ns);
         if (max_events && session_events(run->session) - first_event >= max_events)
             return false;
         if (!experiment_run_advance(run, poll_ns, max_events))
             return false;
         run->polled_ns = poll_ns;
-        if (has_reached_ending(run))
+        if (experiment_run_has_reached_ending(run))
             run->result.ended_early_ns = poll_ns;
     }
     return true;
@@ -332,29 +242,19 @@ static bool is_downtime_growing(const struct experiment_run *run, int index)
                                                 : is_any_client_down(world);
 }
 
-static void measure_damage(struct experiment_run *run)
-{
-    struct world *world = session_variant(run->session, 0)->world;
-    struct system_status status = {0};
-    status_take(&status, world, NULL);
-    run->result.lost = status_is_wrong(&status) ? 0 : status.values[STATUS_LOST];
-    run->result.has_lost_messages = status.lost_unit != STATUS_WRITES;
-    run->result.failed = status.values[STATUS_FAILURES];
-    run->result.is_down = downtime_is_ongoing(world);
-}
-
 void experiment_run_measure_results(struct experiment_run *run)
 {
     const struct experiment *experiment = run->experiment;
     if (run->result.error.id)
         return;
     store_measured_metric_values(run, false);
-    measure_damage(run);
+    run->result.damage = measure_damage(run);
+    run->result.growing = 0;
     for (int i = 0; i < experiment->probe_count; i++)
         if (is_downtime_growing(run, i))
             run->result.growing |= UINT64_C(1) << i;
     for (int i = 0; i < experiment->condition_count; i++)
-        run->result.conditions[i] = evaluate_run_condition(run, i);
+        run->result.conditions[i] = experiment_run_meets_condition(run, i);
 }
 
 bool experiment_result_meets_condition(const struct experiment_result *result, int condition)

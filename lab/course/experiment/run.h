@@ -5,8 +5,17 @@
 #ifndef LAB_COURSE_EXPERIMENT_RUN_H
 #define LAB_COURSE_EXPERIMENT_RUN_H
 
-#include "lab/course/experiment/plan.h"
+#include "lab/course/experiment/operation.h"
 #include "lab/session/session.h"
+
+#define EXPERIMENT_POLL_NS (50 * MS_NS) /* How often the `until` lines are evaluated. */
+
+/* The totals of the whole system. */
+struct experiment_damage {
+    int64_t lost, failed;
+    uint64_t downtime_ns;
+    bool is_down;
+};
 
 struct experiment_result {
     struct value figures[EXPERIMENT_PROBES];
@@ -15,10 +24,8 @@ struct experiment_result {
     uint64_t ended_early_ns;                /* When an `until` line ended the run, or 0. */
     uint32_t skipped;                       /* The plan's faults that could not happen. */
     uint64_t growing; /* The probes that are a downtime which would have gone on growing. */
-    /* The totals of the whole system, for the caption that is generated when no headline applies.
-     */
-    int64_t lost, failed;
-    bool has_lost_messages, is_down;
+    struct plan_operation operations[EXPERIMENT_FAULTS]; /* What each of the other faults did. */
+    struct experiment_damage damage, baseline; /* They differ by the latest fault's own cost. */
     struct error error; /* Why the run failed, with its line and column; `id` is NULL otherwise. */
 };
 
@@ -27,12 +34,14 @@ struct experiment_run {
     struct experiment_plan plan; /* The caller may add a fault that is not in the past. */
     struct session *session;     /* The caller closes it. */
     int next_fault;
+    uint32_t unrepaired; /* The faults that have happened, and that no repair has undone. */
     bool is_warm;
     uint64_t polled_ns; /* When the `until` lines were last evaluated. */
     struct experiment_result result;
     /* An earlier fault has scheduled a command on each of these hosts, such as a restart. */
     struct busy_host {
         uint32_t machine;
+        bool blocks_faults; /* Otherwise the fault merely ends by itself. */
         uint64_t until_ns;
     } busy_hosts[4 * EXPERIMENT_FAULTS];
     int busy_host_count;
@@ -46,14 +55,34 @@ bool experiment_run_open(struct experiment_run *run, const struct experiment *ex
 bool experiment_run_advance(struct experiment_run *run, uint64_t until_ns, uint64_t max_events);
 /* Advances likewise, to plan_get_end_ns() or until an `until` line holds. */
 bool experiment_run_advance_to_end(struct experiment_run *run, uint64_t max_events);
-/* Completes the result. Call it at the end of the run. */
+/* Makes the result describe the present. It does not change the run. */
 void experiment_run_measure_results(struct experiment_run *run);
+bool experiment_run_meets_condition(const struct experiment_run *run, int condition);
+bool experiment_run_meets_guard(const struct experiment_run *run,
+                                const struct experiment_guard *guard);
+bool experiment_run_has_reached_ending(const struct experiment_run *run);
+/* Runs the action's commands now, even if it is not allowed. A failure is the run's error. */
+bool experiment_run_apply_action_unchecked(struct experiment_run *run, int action);
+
+/* --- Faults and repairs (run_faults.c) -------------------------------------------------------- */
+
+struct plan_operation experiment_run_resolve_action(const struct experiment_run *run, int action);
 /* Returns whether the action and its targets exist under the plan's values. */
 bool experiment_run_has_action_targets(const struct experiment_run *run, int action);
 /* Returns whether they exist, and the targets are now in a state that allows the action. */
 bool experiment_run_allows_action(const struct experiment_run *run, int action);
-/* Runs the action's commands now, even if it is not allowed. A failure is the run's error. */
-bool experiment_run_apply_action_unchecked(struct experiment_run *run, int action);
+/* Finds the repair of the latest fault that needs one. `action` may be EXPERIMENT_NONE for any. */
+bool experiment_run_find_repair(const struct experiment_run *run, int action,
+                                struct plan_operation *repair);
+/* Returns whether the operation acts on this component or on its host. */
+bool experiment_run_targets_component(const struct experiment_run *run,
+                                      struct plan_operation operation, uint32_t component);
+/* Returns whether a fault has yet to end by itself, or to run a delayed command. */
+bool experiment_run_has_pending_commands(const struct experiment_run *run);
+/* Notes that the plan's next fault is about to run as this operation. */
+void experiment_run_record_operation(struct experiment_run *run, struct plan_operation operation);
+
+/* --- Results and scripts ---------------------------------------------------------------------- */
 
 /* `condition` may be EXPERIMENT_NONE, which never holds. */
 bool experiment_result_meets_condition(const struct experiment_result *result, int condition);
@@ -72,15 +101,6 @@ bool experiment_result_is_still_down(const struct experiment_result *result, int
 /* Appends "FILE:LINE:COLUMN: ..." for a run that has failed. */
 void experiment_append_error(struct text *to, const struct experiment *experiment,
                              const struct error *error, enum language language);
-/* Returns the next line of commands that the plan runs for this action, or for its values if the
- * action is EXPERIMENT_NONE. `*index` starts at 0, and ends one past the line's place in
- * `commands`. */
-bool experiment_get_next_commands(const struct experiment *experiment,
-                                  const struct experiment_plan *plan, int action, int *index,
-                                  struct command *command);
-/* Appends the commands of an action, or of the plan's values for EXPERIMENT_NONE, as lines. */
-void experiment_append_commands(struct text *to, const struct experiment *experiment,
-                                const struct experiment_plan *plan, int action);
 #define EXPERIMENT_WARM_MARK "mark warm"
 /* A mark clones the world, so a run has one only if a metric is measured from it. */
 bool experiment_needs_warm_mark(const struct experiment *experiment,

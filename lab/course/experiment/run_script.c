@@ -9,16 +9,6 @@
 #include "lab/session/language/script.h"
 #include "lab/base/words/words.h"
 
-void experiment_append_commands(struct text *to, const struct experiment *experiment,
-                                const struct experiment_plan *plan, int action)
-{
-    struct command command;
-    for (int i = 0; experiment_get_next_commands(experiment, plan, action, &i, &command);) {
-        language_join(to, &command);
-        text_add(to, "\n");
-    }
-}
-
 static void append_print_commands(struct text *to, const struct experiment *experiment,
                                   const struct experiment_plan *plan,
                                   const struct experiment_result *result, bool before)
@@ -65,7 +55,8 @@ char *experiment_make_probe_script(const struct experiment *experiment,
         result->ended_early_ns ? result->ended_early_ns : plan_get_end_ns(experiment, plan);
     bool is_warm = !experiment_needs_warm_mark(experiment, plan);
     append_experiment_world(&script, experiment);
-    experiment_append_commands(&script, experiment, plan, EXPERIMENT_NONE);
+    operation_append_commands(&script, experiment, plan,
+                              (struct plan_operation){.action = EXPERIMENT_NONE});
     for (int i = 0; i <= plan->fault_count; i++) {
         bool is_end = i == plan->fault_count;
         uint64_t time_ns = is_end ? end_ns : plan->faults[i].time_ns;
@@ -80,7 +71,7 @@ char *experiment_make_probe_script(const struct experiment *experiment,
         if (probe == EXPERIMENT_NONE && (is_end || i == 0))
             append_print_commands(&script, experiment, plan, result, !is_end);
         if (!is_end && !bitset_contains(result->skipped, i))
-            experiment_append_commands(&script, experiment, plan, plan->faults[i].action);
+            operation_append_commands(&script, experiment, plan, result->operations[i]);
     }
     if (probe != EXPERIMENT_NONE && bitset_contains(result->known, probe))
         text_printf(&script, "print %s\n", experiment->probes[probe].metric);

@@ -70,10 +70,12 @@ static void append_mapped_commands(struct text *script, struct build_warnings *b
                                    const struct experiment_plan *plan, int action)
 {
     struct command command;
-    for (int i = 0; experiment_get_next_commands(experiment, plan, action, &i, &command);) {
-        build->lines[build->line_count++] =
-            (struct appended_line){language_line_count(script->at, script->used),
-                                   command.words[0].column, &experiment->commands[i - 1]};
+    struct operation_cursor cursor = {
+        .experiment = experiment, .plan = plan, .operation.action = action};
+    while (operation_next_line(&cursor, &command)) {
+        build->lines[build->line_count++] = (struct appended_line){
+            language_line_count(script->at, script->used), command.words[0].column,
+            &experiment->commands[cursor.next_line - 1]};
         language_join(script, &command);
         text_add(script, "\n");
     }
@@ -102,7 +104,8 @@ static void collect_build_warnings(struct build_warnings *build,
     text_add(&script, "run 1s\n");
     for (int i = 0; i < experiment->action_count; i++)
         if (i != action)
-            experiment_append_commands(&script, experiment, plan, i);
+            operation_append_commands(&script, experiment, plan,
+                                      (struct plan_operation){.action = i});
     struct session *session = session_open(script.at, script.used, &options, &(struct error){0});
     if (session)
         session_build(session);
@@ -186,8 +189,10 @@ static void warn_about_value(const struct warning_search *search, int control, i
     for (int i = 0; i < build.count; i++)
         if (build.items[i].control == control)
             report_experiment_warning(search, &build.items[i].warning);
-    for (int i = 0; experiment_get_next_commands(experiment, &plan, EXPERIMENT_NONE, &i, &command);)
-        if (experiment->commands[i - 1].control == control)
+    struct operation_cursor cursor = {
+        .experiment = experiment, .plan = &plan, .operation.action = EXPERIMENT_NONE};
+    while (operation_next_line(&cursor, &command))
+        if (experiment->commands[cursor.next_line - 1].control == control)
             warn_if_scheduled_late(search, &command, plan_get_end_ns(experiment, &plan));
 }
 
@@ -200,7 +205,9 @@ static void warn_about_action(const struct warning_search *search, int action)
     plan.fault_count = 0;
     plan_adjust_to_meet_filter(experiment, &plan, &experiment->actions[action].when);
     plan_add_fault(&plan, action, 0);
-    for (int i = 0; experiment_get_next_commands(experiment, &plan, action, &i, &command);)
+    struct operation_cursor cursor = {
+        .experiment = experiment, .plan = &plan, .operation.action = action};
+    while (operation_next_line(&cursor, &command))
         warn_if_scheduled_late(search, &command, plan_get_end_ns(experiment, &plan));
 }
 

@@ -1,6 +1,7 @@
 /* Looks up the optional lines and the Fix options of a lesson. */
 #include "lab/course/lesson/annotations.h"
 
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -182,14 +183,22 @@ bool lesson_next_command(const char **line, struct text to)
     return *start && *start != '#';
 }
 
-static const char *text_after(const struct lesson_text *text, enum annotation_kind kind,
-                              const struct block *block)
+static const struct annotation *annotation_after(const struct lesson_text *text,
+                                                 enum annotation_kind kind,
+                                                 const struct block *block)
 {
     const struct annotation *found;
     for (uint32_t i = 0; (found = lesson_annotation(text, kind, STEP_VARY, 0, i)); i++)
         if (found->block == (block ? (uint32_t)(block - text->blocks[STEP_VARY]) : BLOCK_NO_CHANGE))
-            return found->text;
+            return found;
     return NULL;
+}
+
+static const char *text_after(const struct lesson_text *text, enum annotation_kind kind,
+                              const struct block *block)
+{
+    const struct annotation *found = annotation_after(text, kind, block);
+    return found ? found->text : NULL;
 }
 
 bool lesson_option(const struct lesson_text *text, uint32_t index, struct lesson_option *option)
@@ -208,10 +217,34 @@ bool lesson_option(const struct lesson_text *text, uint32_t index, struct lesson
             copy_trimmed(TEXT(option->label), block->words, end);
         option->why = text_after(text, ANNOTATION_WHY, block);
         option->real = text_after(text, ANNOTATION_REAL, block);
+        const struct annotation *name = annotation_after(text, ANNOTATION_NAME, block);
+        option->name = name ? name->text : NULL;
+        option->former_hashes = name ? name->detail : NULL;
         option->line = block->line;
         return true;
     }
     return false;
+}
+
+int lesson_find_option_by_name(const struct lesson_text *text, const char *name, size_t length)
+{
+    struct lesson_option option;
+    for (uint32_t i = 0; lesson_option(text, i, &option); i++)
+        if (option.name && strlen(option.name) == length && memcmp(option.name, name, length) == 0)
+            return (int)i;
+    return -1;
+}
+
+int lesson_find_option_by_former_hash(const struct lesson_text *text, uint32_t hash)
+{
+    struct lesson_option option;
+    for (uint32_t i = 0; lesson_option(text, i, &option); i++) {
+        char *end;
+        for (const char *rest = option.former_hashes; rest; rest = *end ? end + 1 : NULL)
+            if (strtoul(rest, &end, 16) == hash)
+                return (int)i;
+    }
+    return -1;
 }
 
 const char *lesson_no_change_real(const struct lesson_text *text)

@@ -24,6 +24,7 @@ enum annotation_kind {
     ANNOTATION_LABEL,   /* label TABLE "detail"; the table is in `text` */
     ANNOTATION_TERM,    /* term "text" "detail" */
     ANNOTATION_CALLOUT, /* callout [CASE:]PART "detail"; the first word is in `text` */
+    ANNOTATION_NAME,    /* name text [was=detail] */
     ANNOTATION_REAL     /* real "text" */
 };
 
@@ -34,7 +35,7 @@ struct annotation {
     enum annotation_kind kind;
     enum lesson_step step;
     uint32_t part, line;
-    uint32_t block; /* The option, goal or price that a `why`, `real` or `column` follows. */
+    uint32_t block; /* The option, goal or price that the line describes. */
     uint64_t time_ns;
     char *text, *detail;       /* Each is NULL if the line does not have it. */
     char *limit, *limit_label; /* A chart has both or neither.  The limit is as it was written. */
@@ -108,9 +109,17 @@ struct lesson_option {
     char commands[COMMAND_BYTES]; /* The line without its comment; `&&` joins several commands. */
     bool has_label;               /* It has a comment. */
     const char *why, *real;       /* Each is NULL if the option has no such line. */
+    const char *name; /* Scripts and stored progress use it. It is NULL without a `name` line. */
+    const char *former_hashes; /* The list of its `was=`, or NULL. */
     uint32_t line;
 };
 
+#define LESSON_OPTION_NAME_CHARS "abcdefghijklmnopqrstuvwxyz0123456789-"
+
+/* These return the index of the option with this name, which need not be terminated, or with this
+ * hash in its `was=`.  They return -1 if there is none. */
+int lesson_find_option_by_name(const struct lesson_text *text, const char *name, size_t length);
+int lesson_find_option_by_former_hash(const struct lesson_text *text, uint32_t hash);
 bool lesson_option(const struct lesson_text *text, uint32_t index, struct lesson_option *option);
 /* Returns the `real` line of "No change", or NULL. */
 const char *lesson_no_change_real(const struct lesson_text *text);

@@ -12,7 +12,8 @@ static const char *const names[] = {
     [ANNOTATION_CHART] = "chart",        [ANNOTATION_WHY] = "why",
     [ANNOTATION_COLUMN] = "column",      [ANNOTATION_TERM] = "term",
     [ANNOTATION_END] = "timeline-end",   [ANNOTATION_LABEL] = "label",
-    [ANNOTATION_CALLOUT] = "callout",    [ANNOTATION_REAL] = "real"};
+    [ANNOTATION_CALLOUT] = "callout",    [ANNOTATION_REAL] = "real",
+    [ANNOTATION_NAME] = "name"};
 
 static bool equivalent(const struct annotation *a, const struct annotation *b)
 {
@@ -21,6 +22,8 @@ static bool equivalent(const struct annotation *a, const struct annotation *b)
         return false;
     if (strcmp(a->limit ? a->limit : "", b->limit ? b->limit : "") != 0)
         return false;
+    if (a->kind == ANNOTATION_NAME)
+        return strcmp(a->text, b->text) == 0 && (!a->detail || strcmp(a->detail, b->detail) == 0);
     if (a->kind == ANNOTATION_CHART || a->kind == ANNOTATION_LABEL || a->kind == ANNOTATION_CALLOUT)
         return strcmp(a->text, b->text) == 0;
     return !a->text || !a->text[0] == !b->text[0];

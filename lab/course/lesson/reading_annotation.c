@@ -1,4 +1,4 @@
-/* Reads the optional lines of a lesson, which only affect how it is presented. */
+/* Reads the optional lines of a lesson, which do not affect what it runs. */
 #include "lab/base/errors.h"
 #include "lab/course/lesson/reading.h"
 
@@ -7,6 +7,8 @@
 
 #define IN(step)     (1u << (step))
 #define LIMIT_OPTION "limit="
+#define WAS_OPTION   "was="
+#define HASH_DIGITS  8
 #define LIMIT_WORD   3 /* The position of limit= in a `chart` line. */
 
 static const struct syntax {
@@ -29,6 +31,8 @@ static const struct syntax {
      "## explain, ## vary", "chart METRIC \"HEADING\" [limit=N \"LABEL\"]"},
     {"callout", ANNOTATION_CALLOUT, IN(STEP_EXPLAIN), false, 2, 2, "## explain",
      "callout [CASE:]PART \"SENTENCE\""},
+    {"name", ANNOTATION_NAME, IN(STEP_VARY), false, 1, 2, "## vary",
+     "name lower-case-name [was=HASH,...]"},
     {"real", ANNOTATION_REAL, IN(STEP_VARY), false, 1, 1, "## vary", "real \"SETTING\""},
     {"why", ANNOTATION_WHY, IN(STEP_VARY), false, 1, 1, "## vary", "why \"SENTENCE\""},
     {"column", ANNOTATION_COLUMN, IN(STEP_VARY), false, 1, 1, "## vary", "column \"HEADING\""},
@@ -134,6 +138,8 @@ static bool append(struct lesson_text *text, const struct annotation *annotation
     for (unsigned i = first_string; i < command->count; i++) {
         char **string = strings[i - first_string];
         size_t skipped = string == &added->limit ? strlen(LIMIT_OPTION) : 0;
+        if (added->kind == ANNOTATION_NAME && string == &added->detail)
+            skipped = strlen(WAS_OPTION);
         *string = copy_with_marks(command_word(command, i) + skipped);
         if (!*string)
             return false;
@@ -141,10 +147,46 @@ static bool append(struct lesson_text *text, const struct annotation *annotation
     return true;
 }
 
+static bool is_hash_list(const char *list)
+{
+    for (;; list++) {
+        size_t digits = strspn(list, "0123456789abcdef");
+        if (digits == 0 || digits > HASH_DIGITS)
+            return false;
+        list += digits;
+        if (*list != ',')
+            return *list == 0;
+    }
+}
+
+static unsigned malformed_name_word(const struct command *command)
+{
+    const char *name = command_word(command, 1), *was = command_word(command, 2);
+    size_t length = strspn(name, LESSON_OPTION_NAME_CHARS);
+    if (length == 0 || length >= NAME_BYTES || name[length])
+        return 1;
+    if (command->count > 2 && (strncmp(was, WAS_OPTION, strlen(WAS_OPTION)) != 0 ||
+                               !is_hash_list(was + strlen(WAS_OPTION))))
+        return 2;
+    return command->count > 3 ? 3 : 0;
+}
+
+static bool attach_option_name(struct reading *reading, const struct command *command,
+                               struct annotation *annotation)
+{
+    const char *name = command_word(command, 1);
+    if (!find_option(reading->to, annotation) || annotation->block == BLOCK_NO_CHANGE)
+        return fail_at(reading, command, 0, ERROR_LESSON_OPTION_NAME, NULL, NULL);
+    return lesson_find_option_by_name(reading->to, name, strlen(name)) < 0 ||
+           fail_at(reading, command, 1, ERROR_LESSON_TWICE, name, NULL);
+}
+
 /* Returns the position of the first word that is malformed or missing, or 0 if all are right. */
 static unsigned malformed_word(const struct syntax *syntax, const struct command *command,
                                unsigned first)
 {
+    if (syntax->kind == ANNOTATION_NAME)
+        return malformed_name_word(command);
     const bool starts_with_name = syntax->kind == ANNOTATION_CHART ||
                                   syntax->kind == ANNOTATION_LABEL ||
                                   syntax->kind == ANNOTATION_CALLOUT;
@@ -181,6 +223,8 @@ bool reading_annotation(struct reading *reading, enum lesson_step step,
         return fail_at(reading, command, 0, ERROR_LESSON_WHY, NULL, NULL);
     if (syntax->kind == ANNOTATION_COLUMN && !find_subject(reading->to, &annotation))
         return fail_at(reading, command, 0, ERROR_LESSON_COLUMN, NULL, NULL);
+    if (syntax->kind == ANNOTATION_NAME && !attach_option_name(reading, command, &annotation))
+        return false;
     if (syntax->kind == ANNOTATION_REAL && !find_option(reading->to, &annotation))
         return fail_at(reading, command, 0, ERROR_LESSON_REAL, NULL, NULL);
     if (syntax->kind == ANNOTATION_CALLOUT &&

@@ -12,7 +12,7 @@
 #include "lab/course/experiment/check.h"
 #include "lab/course/experiment/warnings.h"
 
-#define MAX_LINK_WORDS (EXPERIMENT_CONTROLS + EXPERIMENT_FAULTS + 2)
+#define MAX_LINK_WORDS (EXPERIMENT_CONTROLS + EXPERIMENT_FAULTS + 3)
 
 /* --- The sandbox ------------------------------------------------------------------------------ */
 
@@ -172,6 +172,7 @@ const struct screen experiment_screen = {.name = "experiment",
                                          .step = explore_select_adjacent_value,
                                          .row_clicked = explore_click_row,
                                          .item_clicked = explore_click_item,
+                                         .seek = explore_seek,
                                          .list_menu = explore_list_menu_items,
                                          .open = open_built_in_experiment,
                                          .listener = &explore_listener,

@@ -204,6 +204,7 @@ void look_take(struct look *look, struct world *world, look_hidden *hidden, void
     look_waits_take(&look->waits, world, hidden, user);
     look_code_take(&look->code, world, hidden, user);
     measure_fan_out_traffic(&look->fan_out, world);
+    look_processes_take(&look->processes, world);
     status_take_visiting(&look->status, world, &look->tracks.status,
                          &(struct status_visitor){take_resource, look});
     if (hidden)

@@ -7,8 +7,10 @@
 
 #include "lab/session/snapshot/look_code.h"
 #include "lab/session/snapshot/look_fan_out.h"
+#include "lab/session/snapshot/look_processes.h"
 #include "lab/session/snapshot/look_ring.h"
 #include "lab/session/snapshot/look_ids.h"
+#include "lab/session/snapshot/look_shards.h"
 #include "lab/session/snapshot/look_waits.h"
 #include "lab/session/snapshot/metric_name.h"
 #include "lab/session/snapshot/status.h"
@@ -97,6 +99,7 @@ struct tracks {
     uint32_t count, room;
     struct status_history status;
     struct ring_history ring;
+    struct shard_members shards;
 };
 
 struct look {
@@ -123,6 +126,7 @@ struct look {
     struct look_waits waits;
     struct look_code code;
     struct look_fan_out fan_out;
+    struct look_processes processes;
 };
 
 void look_release(struct look *look);

@@ -266,6 +266,8 @@ static bool take_fact(struct code_fact *fact, struct world *world, const struct 
         /* A table that starts with a single row is a counter, such as a stock or a price. */
         bool is_counter = parameter_get(world, target, (unsigned)parameter_find(kind, "rows")) == 1;
         fact->kind = is_counter ? FACT_VALUE : FACT_ROWS;
+        fact->initial =
+            (int64_t)parameter_get(world, target, (unsigned)parameter_find(kind, "value"));
         fact->keeper = table_database(world, target);
         read_fact(fact, world, is_counter ? "sum" : "rows", hidden, user);
         return true;

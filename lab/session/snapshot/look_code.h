@@ -46,6 +46,7 @@ struct code_fact {
     char name[NAME_BYTES];
     uint32_t keeper; /* The database, store or broker. */
     int64_t value;
+    int64_t initial; /* The value that a FACT_VALUE started with. */
     bool known, hidden;
 };
 

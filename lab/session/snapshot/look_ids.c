@@ -122,8 +122,9 @@ static void id_record(struct look_ids *ids, const struct id_stream *stream, enum
                       int64_t highest)
 {
     const int64_t key = stream->insert.key;
-    const struct id_sample recorded = {key, key > highest ? key : highest, stream->source,
-                                       (uint8_t)id_class, true};
+    const struct id_sample recorded = {
+        key,  key > highest ? key : highest, stream->source, (uint8_t)id_class,
+        true, stream->insert.time_ns};
     const uint64_t interval_ns = (ids->end_ns - ids->start_ns) / IDS_INTERVALS;
     const uint64_t index = (stream->insert.time_ns - ids->start_ns) / interval_ns;
     struct id_sample *sample =

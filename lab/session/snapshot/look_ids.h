@@ -20,6 +20,7 @@ struct id_sample {
     int64_t highest; /* The highest stored key at that time, including this one. */
     uint8_t source, id_class;
     bool present;
+    uint64_t time_ns; /* When it was committed or rejected. */
 };
 
 struct look_ids {

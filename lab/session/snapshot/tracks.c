@@ -111,6 +111,7 @@ void tracks_sample(struct tracks *tracks, struct world *world)
     uint32_t next = 0;
     status_history_sample(&tracks->status, world);
     ring_history_sample(&tracks->ring, world);
+    shard_members_sample(&tracks->shards, world);
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
         const struct over_time *rows = component_kind(world, id)->over_time;
         const char *const *extra = extra_counters[component_at(world, id)->kind];
@@ -133,6 +134,7 @@ void tracks_copy(struct tracks *to, const struct tracks *from)
 {
     status_history_copy(&to->status, &from->status);
     to->ring = from->ring;
+    to->shards = from->shards;
     to->count = 0;
     if (!from->count || !make_room(to, from->count))
         return;

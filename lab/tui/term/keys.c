@@ -202,7 +202,22 @@ static void take_end_mark(struct keys *keys, const struct output *output)
 }
 
 /* xterm's buttons; Shift, Alt and Ctrl are the bits of MOUSE_HELD. */
-enum { MOUSE_LEFT = 0, MOUSE_ANY_UP = 3, MOUSE_HELD = 28, WHEEL_UP = 64, WHEEL_DOWN = 65 };
+enum {
+    MOUSE_LEFT = 0,
+    MOUSE_ANY_UP = 3,
+    MOUSE_HELD = 28,
+    MOUSE_LEFT_MOTION = 32,
+    WHEEL_UP = 64,
+    WHEEL_DOWN = 65
+};
+
+static void give_motion(struct keys *keys, const struct output *output, int row, int column)
+{
+    if (column == keys->pointer_column)
+        return;
+    keys->pointer_column = column;
+    give(output, &(struct key){.code = KEY_CODE_MOTION, .row = row, .column = column});
+}
 
 /* `report`: button, column and row from 1.  A click counts when the button goes up: so no report
  * is left for the shell when the click ends the program.  A hand may slip by one cell. */
@@ -212,14 +227,19 @@ static void take_mouse(struct keys *keys, const struct output *output, const uns
     unsigned button = report[0] & ~(unsigned)MOUSE_HELD;
     struct key key = {.row = (int)report[2] - 1, .column = (int)report[1] - 1};
     bool was_down = keys->down;
-    keys->down = false;
+    keys->down = was_down && button == MOUSE_LEFT_MOTION;
     if (keys->pasting || key.row < 0 || key.column < 0)
         return;
     if (button == MOUSE_LEFT && !up) {
         keys->down = true;
         keys->down_row = key.row;
-        keys->down_column = key.column;
+        keys->down_column = keys->pointer_column = key.column;
+        key.code = KEY_CODE_PRESS;
+        give(output, &key);
+    } else if (button == MOUSE_LEFT_MOTION && was_down) {
+        give_motion(keys, output, key.row, key.column);
     } else if (button == MOUSE_LEFT && was_down) {
+        give_motion(keys, output, key.row, key.column); /* Some terminals report no motion. */
         bool there = key.row == keys->down_row && abs(key.column - keys->down_column) <= 1;
         give(output, &(struct key){.code = there ? KEY_CODE_CLICK : KEY_CODE_DRAG,
                                    .row = keys->down_row,

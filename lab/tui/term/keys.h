@@ -35,6 +35,8 @@ enum key_code {
     KEY_CODE_DRAG,  /* it went up somewhere else */
     KEY_CODE_WHEEL_UP,
     KEY_CODE_WHEEL_DOWN,
+    KEY_CODE_PRESS,  /* The left button went down. A click or a drag follows at its release. */
+    KEY_CODE_MOTION, /* The pointer reached another column while the left button was down. */
 };
 
 struct key {
@@ -73,6 +75,7 @@ struct keys {
     size_t tail_count;
     bool down; /* the left button, since it was there: */
     int down_row, down_column;
+    int pointer_column; /* This is the column of the latest press or motion. */
     char paste[PASTE_BYTES];
     size_t paste_length;
     bool paste_refused; /* The paste was reported as too long, and its rest is discarded. */

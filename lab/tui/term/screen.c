@@ -83,10 +83,13 @@ static const char *paste_marks(bool on)
     return on ? "\033[?2004h" : "\033[?2004l";
 }
 
-/* Buttons and the wheel, but no movement (mode 1000); as decimal numbers (mode 1006). */
+/* Buttons and the wheel (mode 1000) and motion with a button down (mode 1002) are reported as
+ * decimal numbers (mode 1006). */
 static const char *mouse_reports(bool on)
 {
-    return !screen.mouse ? "" : on ? "\033[?1000h\033[?1006h" : "\033[?1000l\033[?1006l";
+    if (!screen.mouse)
+        return "";
+    return on ? "\033[?1000h\033[?1002h\033[?1006h" : "\033[?1002l\033[?1000l\033[?1006l";
 }
 
 static void ask_for_reports(bool on)

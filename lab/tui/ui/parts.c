@@ -7,7 +7,8 @@ bool ui_parts_edit(const struct canvas *canvas, struct ui_box *box)
 {
     if (!canvas->parts)
         return false;
-    box->dots.unit = NULL;
+    if (!canvas->parts->keeps_legends)
+        box->dots.unit = NULL;
     return canvas->parts->edit && canvas->parts->edit(canvas->parts->user, box);
 }
 

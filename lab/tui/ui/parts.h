@@ -2,7 +2,7 @@
  * A record of where the named parts of a picture were drawn.  While a canvas has one, the widgets
  * of diagram.h add to it, so that a screen can point at a part without knowing the picture's
  * layout.
- * Boxes then have no legend for their dots.
+ * Boxes then have no legend for their dots, unless `keeps_legends` is set.
  */
 #ifndef LAB_TUI_UI_PARTS_H
 #define LAB_TUI_UI_PARTS_H
@@ -23,6 +23,7 @@ struct ui_parts {
     struct ui_part list[UI_MAX_PARTS]; /* Further parts are not recorded. */
     int count;
     unsigned group;
+    bool keeps_legends;
     /* May change a box before it is laid out, and returns whether a narrow row must keep it. */
     bool (*edit)(void *user, struct ui_box *box);
     void *user;

@@ -50,6 +50,7 @@ static const struct {
     {"progress-0.7.0.db", "progress-0.7.0.txt", "outage-progress 2\n", NULL},
     {"progress-0.8.0.db", "progress-0.8.0.txt", "outage-progress 2\n", NULL},
     {"progress-0.9.0.db", "progress-0.9.0.txt", "outage-progress 4\n", "전원 차단은 다릅니다"},
+    {"progress-0.10.0.db", "progress-0.10.0.txt", "outage-progress 2\n", NULL},
 };
 
 static void a_progress_file_keeps_every_record(void **state)
@@ -210,6 +211,12 @@ static void a_shared_run_opens_with_all_its_actions(void **state)
          "edit issue replace select \"n = select coupons 1 for update\""},
         {"0.9.0-failover", "1,042  not yet replicated to the promoted replica", "destroy redis-1"},
         {"0.9.0-chat", "200  disconnected with no retries left", "set chat stack=tomcat"},
+        {"0.10.0", "9,050  succeeded\n", "add server web on web-1 maxThreads=4 external=20ms"},
+        {"0.10.0-worker", "processed by a worker\n", "kill db"},
+        {"0.10.0-route", "900  runs ended with sold-out\n",
+         "edit issue replace select \"n = select coupons 1 for update\""},
+        {"0.10.0-failover", "1,042  not yet replicated to the promoted replica", "destroy redis-1"},
+        {"0.10.0-chat", "200  disconnected with no retries left", "set chat stack=tomcat"},
     };
     for (size_t i = 0; i < sizeof runs / sizeof *runs; i++) {
         struct where place = released_copy();
@@ -261,6 +268,8 @@ static void a_sealed_incident_opens_as_it_was_and_rings(void **state)
         {"0.8.0", "2608b6c30f3b9b80a572315a901f4ef754369e2d9db3c08e2429ee2cd4567b31",
          "Customers report errors when they place an order."},
         {"0.9.0", "269dd9607c55e0813857af6f95a26d8f5097d87cdec59871deb61ecfe687627f",
+         "Customers report errors when they place an order."},
+        {"0.10.0", "665304146a71dcf32f3b56e712490e951a605097dae46e5ad1161872e6ffc515",
          "Customers report errors when they place an order."},
     };
     for (size_t i = 0; i < sizeof sealed / sizeof *sealed; i++) {
@@ -391,6 +400,53 @@ static void a_users_experiment_and_race_pass_the_check_and_keep_their_tables(voi
     place_remove(&place);
 }
 
+#define AUTHORED_0_10_0 "\"$OUTAGE_SOURCE\"/tests/released/authored-0.10.0/"
+
+static void a_users_trade_off_table_passes_the_check_and_keeps_its_figures(void **state)
+{
+    (void)state;
+    struct where place = place_make();
+    outage(&place, "check --lang en " AUTHORED_0_10_0 "timeout.lab", 0);
+    assert_says("1 passed, 0 failed");
+    strcpy(wanted, shell(&place, "cat " AUTHORED_0_10_0 "timeout.txt"));
+    outage(&place, "explore " AUTHORED_0_10_0 "timeout.lab --tradeoffs --lang en", 0);
+    assert_string_equal(said, wanted);
+    strcpy(wanted, shell(&place, "cat " AUTHORED_0_10_0 "timeout-compare.txt"));
+    outage(&place, "explore " AUTHORED_0_10_0 "timeout.lab z@2s --compare --lang en", 0);
+    assert_string_equal(said, wanted);
+    place_remove(&place);
+}
+
+/* Copying the link again shows that no setting, fault or tab has changed. */
+static void a_link_opens_the_same_run(void **state)
+{
+    (void)state;
+    struct where place = released_copy();
+    strcpy(wanted, shell(&place, "echo y > copy.txt && cat links-*.txt"));
+    for (char *rest, *link = strtok_r(wanted, "\n", &rest); link;
+         link = strtok_r(NULL, "\n", &rest)) {
+        char line[300] = "";
+        text_printf(&TEXT(line), "'%s' --plain --lang en <copy.txt", link);
+        outage(&place, line, 0);
+        strrchr(link, '=')[1] = 0; /* The version comes last. */
+        assert_says(link);
+    }
+    place_remove(&place);
+}
+
+static void a_setting_without_a_tab_is_compared_as_in_0_9_0(void **state)
+{
+    (void)state;
+    struct where place = place_make();
+    outage(&place, "explore persistence p@1s --compare disk --json | tr -d ' \\n'", 0);
+    assert_says("\"settings\":{\"persistence\":\"none\",\"disk\":\"medium\"");
+    outage(&place, "explore persistence p@1s --compare fsync --lang en", 0);
+    assert_says("This table uses persistence=aof,");
+    outage(&place, "explore persistence persistence=none --compare fsync --lang en", 2);
+    assert_says("first choose `persistence=aof`");
+    place_remove(&place);
+}
+
 /* Until VERSION is raised, a run that it shared must end with the digest that it holds. */
 static void a_shared_run_of_this_version_keeps_its_digest(void **state)
 {
@@ -423,6 +479,9 @@ int main(void)
         cmocka_unit_test(an_edited_lesson_with_a_fix_step_still_passes_the_check),
         cmocka_unit_test(a_lesson_with_try_and_own_values_plays_as_it_did),
         cmocka_unit_test(a_users_experiment_and_race_pass_the_check_and_keep_their_tables),
+        cmocka_unit_test(a_users_trade_off_table_passes_the_check_and_keeps_its_figures),
+        cmocka_unit_test(a_link_opens_the_same_run),
+        cmocka_unit_test(a_setting_without_a_tab_is_compared_as_in_0_9_0),
         cmocka_unit_test(a_shared_run_of_this_version_keeps_its_digest),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

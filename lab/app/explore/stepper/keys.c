@@ -354,11 +354,7 @@ static const struct action order_keys[] = {
      .call = explore_copy_markdown,
      .here = explore_shows_table,
      .listed = explore_get_optional_key_hint_placement},
-    {"M",
-     IN_HELP,
-     {"menu", "메뉴"},
-     .call = explore_open_phone_menu,
-     .here = explore_is_phone_sized},
+    {"M", IN_HELP, {"menu", "메뉴"}, .call = explore_open_menu, .here = explore_is_phone_sized},
     {0}};
 
 const struct action stepper_keys[] = {

@@ -189,11 +189,7 @@ const struct action tradeoffs_keys[] = {
      .here = explore_has_next_step},
     {"Y", IN_HELP, {"copy as Markdown", "Markdown으로 복사"}, .call = explore_copy_markdown},
     {"y", IF_ROOM, {"copy a link", "링크 복사"}, .call = explore_copy_link},
-    {"M",
-     IN_HELP,
-     {"menu", "메뉴"},
-     .call = explore_open_phone_menu,
-     .here = explore_is_phone_sized},
+    {"M", IN_HELP, {"menu", "메뉴"}, .call = explore_open_menu, .here = explore_is_phone_sized},
     {0}};
 
 const struct action tradeoffs_entry_keys[] = {{"]",

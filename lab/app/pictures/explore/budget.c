@@ -68,9 +68,16 @@ static const char *format_connection_memory(struct stage *stage, const struct bu
     if (count == 0)
         return "";
     double kilobytes = (double)bytes / (double)count / 1000;
-    /* The server is half a round trip ahead of its users, and both counts are on the screen. */
-    if (!budget->oom_killed && budget->users->to == budget->server->id && budget->connected < count)
-        count = budget->connected;
+    int64_t users = budget->connected;
+    if (budget->oom_killed)
+        users = look_number(budget->look, budget->users, "connected_max");
+    if (budget->users->stays && budget->users->to == budget->server->id && users < count) {
+        /* Unfinished and abandoned handshakes hold memory too, but they are not users. */
+        if (count - users > count / 10)
+            return PRINT("%s sockets", "소켓 %s개", stage_count(stage, count));
+        /* The server is slightly ahead of its users, and both counts are on the screen. */
+        count = users;
+    }
     return stage_print(stage, "%s × %.*f KB", stage_count(stage, count), kilobytes < 9.95,
                        kilobytes);
 }
@@ -294,6 +301,8 @@ static void draw_server_memory_box(struct stage *stage, unsigned side, const str
         box.border = STYLE_BAD;
     } else if (budget->oom_killed) {
         box.state = SAY("RAM full: OOM kill", "RAM 부족: OOM kill");
+        if (stage->exploring) /* The chart below shows that the memory is free by now. */
+            box.title = SAY("memory at the kill", "종료 직전 메모리");
     }
     struct rect inside = ui_box(canvas, area, &box);
     struct ui_meter meters[BUDGET_MAX_METERS];

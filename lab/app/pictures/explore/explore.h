@@ -17,5 +17,15 @@ bool failover_draw_master_and_replica(struct stage *stage, struct canvas *canvas
 bool flights_draw_first_request(struct stage *stage, struct canvas *canvas);
 /* Draws a chain of up to four tiers that have one or two components each. */
 bool tiers_draw_system(struct stage *stage, struct canvas *canvas);
+/* Draws a Redis Cluster whose masters have one range of slots and at most one replica each. */
+bool slot_bar_draw_cluster(struct stage *stage, struct canvas *canvas);
+/* Draws a client's load on a server that has a thread pool and calls nothing. */
+bool retry_load_draw_against_capacity(struct stage *stage, struct canvas *canvas);
+/* Draws the pools of the servers that run the only route. */
+bool pool_lanes_draw_connections(struct stage *stage, struct canvas *canvas);
+/* Draws the consumers that push posts from a queue. */
+bool feed_lanes_draw_consumers(struct stage *stage, struct canvas *canvas);
+/* Draws the progress of a celebrity's post on the last row, while one is being pushed. */
+bool feed_lanes_draw_unqueued_post(struct stage *stage, struct canvas *canvas);
 
 #endif

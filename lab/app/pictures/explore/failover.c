@@ -15,179 +15,267 @@ enum {
 
 struct failover {
     const struct look *look;
-    const struct part *client, *master, *replica; /* These are the roles at the start. */
-    const struct part *target;                    /* The client writes to this one. */
-    bool promoted, in_outage;
+    const struct part *client;
+    const struct part *left, *right;  /* A Redis keeps its place when its role changes. */
+    const struct part *master, *peer; /* The peer is a replica, an old master or NULL. */
+    const struct part *target;        /* The app writes to this one. */
+    const struct part *victim;   /* The app wrote to this one when the latest fault happened. */
+    const struct part *sentinel; /* The last running one represents the group. */
+    int sentinels, running;
+    bool has_failed_over, in_outage;
     bool lost_in_flight; /* The lost writes had left the master, but never reached the replica. */
-    bool announced;      /* A Sentinel names the replica as the master. */
-    bool demoted;        /* The old master has become a replica. */
-    int64_t acked, lost, in_flight;
-    int64_t diverged; /* The writes that an old master accepted after it was replaced. */
-    int sentinels, running, suspecting;
-    int64_t silence_ns, timeout_ns; /* The longest that a Sentinel has waited, and its limit. */
+    int64_t acked, lost;
+    int64_t latest_lost; /* This part of `lost` is due to the latest fault. */
+    int64_t diverged;    /* The writes that an old master accepted after it was replaced. */
 };
 
-static void read_sentinel_state(const struct stage *stage, struct failover *view,
-                                const struct part *sentinel)
+static const struct part *get_other_redis(const struct failover *view, const struct part *redis)
 {
-    view->sentinels++;
-    if (stage_is_dead(stage, 0, sentinel))
-        return;
-    int64_t silence_ns = look_number(view->look, sentinel, "silence");
-    const struct figure *name = look_figure_of(view->look, sentinel, "master");
-    view->announced = view->announced ||
-                      (name->known && look_part(view->look, name->value.words) != view->master);
-    view->running++;
-    view->suspecting += look_number(view->look, sentinel, "sdown") != 0;
-    view->silence_ns = silence_ns > view->silence_ns ? silence_ns : view->silence_ns;
-    view->timeout_ns = stage_setting(stage, 0, sentinel, "down-after-milliseconds");
+    return redis == view->left ? view->right : view->left;
 }
 
-/* The app is the client, or the server that the client calls.  Its `to` is the master that the
- * Sentinels name, but an app that keeps its old connection has not moved there yet. */
-static bool app_uses_replica(const struct failover *view)
+/* The app is the client, or the server that the client calls. */
+static const struct part *find_writing_app(const struct failover *view)
 {
     const struct part *app = look_part_id(view->look, view->client->to);
-    if (!app || app->kind != KIND_SERVER)
-        app = view->client;
-    if (!view->replica || app->to != view->replica->id)
+    return app && app->kind == KIND_SERVER ? app : view->client;
+}
+
+static const struct part *find_addressed_redis(const struct failover *view)
+{
+    return view->right && find_writing_app(view)->to == view->right->id ? view->right : view->left;
+}
+
+/* A promoted replica is the master even before the Sentinels or the app have switched to it. */
+static const struct part *find_current_master(const struct failover *view)
+{
+    const struct part *named = find_addressed_redis(view);
+    if (!view->right)
+        return named;
+    bool is_suspected = !redis_has_role(view->look, named, "master");
+    if (view->sentinel) {
+        const struct figure *name = look_figure_of(view->look, view->sentinel, "master");
+        if (name->known)
+            named =
+                look_part(view->look, name->value.words) == view->right ? view->right : view->left;
+        is_suspected = look_number(view->look, view->sentinel, "sdown") != 0;
+    }
+    const struct part *other = get_other_redis(view, named);
+    return is_suspected && redis_has_role(view->look, other, "master") ? other : named;
+}
+
+static bool read_failover_roles(const struct look *look, struct failover *view)
+{
+    *view = (struct failover){.look = look, .client = look_user(look)};
+    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++) {
+        view->sentinels += part->kind == KIND_SENTINEL;
+        if (part->kind == KIND_SENTINEL && part->up && !part->paused) {
+            view->sentinel = part;
+            view->running++;
+        }
+        if (!part_keeps(part))
+            continue;
+        if (view->right || part->kind != KIND_STORE)
+            return false;
+        if (view->left)
+            view->right = part;
+        else
+            view->left = part;
+    }
+    if (!view->client || !view->left)
         return false;
-    if (!view->sentinels || !view->replica->up)
-        return true;
-    int64_t clients = look_number(view->look, view->replica, "connected_clients") -
-                      look_number(view->look, view->replica, "connected_replicas");
-    return clients > (int64_t)SENTINEL_CONNECTIONS * view->running;
+    view->master = find_current_master(view);
+    view->peer = get_other_redis(view, view->master);
+    view->has_failed_over =
+        view->master != view->left || look_number(look, view->sentinel, "failovers") > 0;
+    return true;
+}
+
+static bool is_client_stalled(const struct failover *view)
+{
+    return look_number(view->look, view->client, "throughput") == 0 &&
+           look_number(view->look, view->client, "waits") > (int64_t)(SECOND_NS / 2);
+}
+
+/* An app that keeps its old connection has not moved to the master that the Sentinels name. */
+static const struct part *find_write_target(const struct failover *view)
+{
+    const struct part *named = find_addressed_redis(view), *other = get_other_redis(view, named);
+    if (other && view->sentinel && !named->up && redis_has_role(view->look, other, "master") &&
+        look_number(view->look, view->client, "throughput") > 0 &&
+        look_number(view->look, view->client, "waits") < (int64_t)(SECOND_NS / 10))
+        return other;
+    if (!other || !view->sentinel || !view->has_failed_over || named != view->master ||
+        !named->up || named->paused || redis_has_role(view->look, other, "replica"))
+        return named;
+    /* The connections of a dead host's Sentinel stay open, so counting them would mislead. */
+    if (!other->up && find_writing_app(view) != view->client)
+        return is_client_stalled(view) ? other : named;
+    int64_t clients = look_number(view->look, named, "connected_clients") -
+                      look_number(view->look, named, "connected_replicas");
+    return clients > (int64_t)SENTINEL_CONNECTIONS * view->running ? named : other;
 }
 
 static bool read_failover_state(struct stage *stage, struct failover *view)
 {
     const struct look *look = stage->looks[0];
-    *view = (struct failover){
-        .look = look, .client = look_user(look), .master = redis_first_master(look)};
-    if (!view->client || !view->master || view->master->kind != KIND_STORE)
+    struct failover before;
+    if (!read_failover_roles(look, view))
         return false;
-    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++) {
-        if (part->kind == KIND_SENTINEL)
-            read_sentinel_state(stage, view, part);
-        if (!part_keeps(part) || part == view->master)
-            continue;
-        if (view->replica)
-            return false;
-        view->replica = part;
-    }
-    const struct part *replica = view->replica;
-    bool master_down = stage_is_dead(stage, 0, view->master);
-    view->target = app_uses_replica(view) ? replica : view->master;
-    view->promoted = replica && (redis_has_role(look, replica, "master") ||
-                                 (!replica->up && view->target == replica));
-    view->in_outage = stage_is_dead(stage, 0, view->target);
+    view->target = find_write_target(view);
+    view->in_outage = stage_is_dead(stage, 0, view->target) ||
+                      redis_has_role(look, view->target, "replica") || is_client_stalled(view);
     view->acked = look_number(look, view->client, "acked");
-    view->lost = look->status.values[STATUS_LOST];
-    view->in_flight = look_number(look, replica, "writes_behind");
-    view->demoted = view->promoted && redis_has_role(look, view->master, "replica");
-    view->in_outage = view->in_outage || (view->demoted && view->target == view->master);
-    bool split_brain = view->announced && !master_down;
-    if (split_brain && view->lost == 0 && view->target == view->master)
-        view->diverged = look_number(look, view->master, "at_risk_disk");
-    /* A link holds less than a second of writes, so a larger loss belongs in the master's box. */
-    bool fits_link = view->lost <= (int64_t)(look_setting(look, view->client, "rate") / RATE_ONE);
-    view->lost_in_flight =
-        fits_link && replica && replica->up && !split_brain && (master_down || view->promoted);
+    view->latest_lost = view->lost = look->status.values[STATUS_LOST];
+    view->victim = view->left;
+    if (stage->before[0] && read_failover_roles(stage->before[0], &before)) {
+        view->latest_lost -= before.look->status.values[STATUS_LOST];
+        const struct part *victim = find_write_target(&before);
+        victim = victim->up ? victim : before.master;
+        if (view->right && victim->id == view->right->id)
+            view->victim = view->right;
+    }
+    if (view->latest_lost == 0 && view->target == view->peer &&
+        redis_has_role(look, view->peer, "master"))
+        view->diverged = look_number(look, view->peer, "at_risk_disk");
+    /* A link holds less than a second of writes, so a larger loss belongs in a box. */
+    bool fits_link =
+        view->latest_lost <= (int64_t)(look_setting(look, view->client, "rate") / RATE_ONE);
+    view->lost_in_flight = view->latest_lost > 0 && fits_link && view->peer && !view->victim->up &&
+                           get_other_redis(view, view->victim)->up;
     return true;
 }
 
 /* --- The boxes -------------------------------------------------------------------------------- */
 
+/* A Redis that is down has no role, so its configuration decides. */
+static bool is_redis_replica(const struct look *look, const struct part *redis)
+{
+    for (uint32_t i = 0; !redis->up && i < look->call_count; i++)
+        if (look->calls[i].copies && look->calls[i].to == redis->id)
+            return true;
+    return redis_has_role(look, redis, "replica");
+}
+
+static const char *get_redis_role_title(const struct stage *stage, const struct failover *view,
+                                        const struct part *redis)
+{
+    if (!view->peer)
+        return "Redis";
+    if (is_redis_replica(view->look, redis))
+        return SAY("replica", "레플리카");
+    if (redis != view->master)
+        return SAY("old master", "이전 마스터");
+    return view->has_failed_over ? SAY("new master", "새 마스터") : SAY("master", "마스터");
+}
+
+/* The count of keys includes writes that were never acknowledged, so it is rarely used. */
+static int64_t count_stored_writes(const struct failover *view, const struct part *redis)
+{
+    int64_t keys = look_number(view->look, redis, "keys");
+    int64_t stored = view->acked - view->lost - view->diverged;
+    if (redis != view->master && redis_has_role(view->look, view->master, "master")) {
+        /* If the master restarted empty, the replica keeps the old writes until it resyncs. */
+        if (keys > look_number(view->look, view->master, "keys"))
+            return keys;
+        stored -= look_number(view->look, redis, "writes_behind");
+    }
+    return keys == 0 || stored < 0 ? 0 : stored;
+}
+
 static void add_write_counts_to_box(struct stage *stage, const struct failover *view,
                                     struct ui_box *box, int64_t stored, int64_t lost)
 {
-    enum style style = lost > 0 ? STYLE_BAD : box->state ? STYLE_MUTED : STYLE_STRONG;
-    const char *amount = redis_amount(stage, style, lost > 0 ? lost : stored);
-    const char *number = redis_number(stage, style, lost > 0 ? lost : stored);
-    box->lines[0] = lost > 0 ? PRINT(UI_BAD("%s lost"), UI_BAD("%s 유실"), amount) : amount;
-    box->short_lines[0] = lost > 0 ? PRINT(UI_BAD("%s lost"), UI_BAD("%s 유실"), number) : number;
-    if (lost == 0 && box->state)
-        box->lines[0] = box->short_lines[0] = SAY("no response", "응답 없음");
+    if (box->state) {
+        box->lines[0] = SAY("no response", "응답 없음");
+    } else {
+        box->lines[0] = redis_amount(stage, STYLE_STRONG, stored);
+        box->short_lines[0] = redis_number(stage, STYLE_STRONG, stored);
+    }
+    if (lost > 0) {
+        int line = box->state || stored == 0 ? 0 : 1;
+        const char *number = redis_number(stage, STYLE_BAD, lost);
+        box->short_lines[line] = PRINT(UI_BAD("%s lost"), UI_BAD("%s 유실"), number);
+        box->lines[line] =
+            lost < view->lost
+                ? PRINT(UI_BAD("%s more lost"), UI_BAD("%s건 추가 유실"), number)
+                : PRINT(UI_BAD("%s lost"), UI_BAD("%s 유실"), redis_amount(stage, STYLE_BAD, lost));
+    }
     box->dots = (struct ui_dots){
-        .groups = {{lost, STYLE_BAD}, {box->state || stored < 0 ? 0 : stored, STYLE_FLOW}},
+        .groups = {{lost > 0 ? lost : 0, STYLE_BAD}, {box->state ? 0 : stored, STYLE_FLOW}},
         .capacity = shape_compute_writes_in_full_dot_grid(stage, UINT64_MAX, view->acked)};
 }
 
-static struct ui_box make_master_box(struct stage *stage, const struct failover *view, int columns)
+static struct ui_box make_redis_box(struct stage *stage, const struct failover *view,
+                                    const struct part *redis, int columns)
 {
-    const char *title = !view->replica   ? "Redis"
-                        : view->promoted ? SAY("old master", "이전 마스터")
-                                         : SAY("master", "마스터");
     struct ui_box box = shape_make_component_box(
-        stage, view->master, UI_FIT(columns - 4, title, SAY("master", "마스터")));
-    box.name = "master";
-    int64_t lost = view->lost_in_flight ? 0 : view->lost;
-    if (view->diverged > 0) {
+        stage, redis,
+        UI_FIT(columns - 4, get_redis_role_title(stage, view, redis), SAY("master", "마스터")));
+    bool is_replica = is_redis_replica(view->look, redis);
+    bool is_replaced = redis != view->master && !is_replica && !box.state;
+    /* A rebuilt replica is a new host, which has lost nothing. */
+    bool shows_loss = redis == view->victim && !view->lost_in_flight &&
+                      !(is_replica && shape_has_latest_fault_hit_host(stage, redis));
+    box.name = redis == view->left ? "master" : "replica";
+    if (is_replaced && view->diverged > 0) {
         box.border = STYLE_WARN;
         box.short_lines[0] = redis_number(stage, STYLE_WARN, view->diverged);
         box.lines[0] = PRINT("%s only here", "여기만 %s건", box.short_lines[0]);
-    } else if (view->promoted && !box.state && lost == 0) {
+    } else if (is_replaced && !(shows_loss && view->latest_lost > 0)) {
         box.lines[0] = SAY("replaced", "교체됨");
     } else {
-        add_write_counts_to_box(stage, view, &box, view->acked - view->lost, lost);
+        add_write_counts_to_box(stage, view, &box,
+                                is_replaced ? 0 : count_stored_writes(view, redis),
+                                shows_loss ? view->latest_lost : 0);
     }
-    if (view->demoted)
-        box.legend = SAY("now a replica", "이제 레플리카");
-    return box;
-}
-
-static struct ui_box make_replica_box(struct stage *stage, const struct failover *view, int columns)
-{
-    const char *title =
-        view->promoted ? SAY("new master", "새 마스터") : SAY("replica", "레플리카");
-    struct ui_box box = shape_make_component_box(
-        stage, view->replica, UI_FIT(columns - 4, title, SAY("master", "마스터")));
-    int64_t missing = view->promoted || view->lost > view->in_flight ? view->lost : view->in_flight;
-    int64_t keys = look_number(view->look, view->replica, "keys");
-    int64_t stored = view->acked - (view->diverged > missing ? view->diverged : missing), lost = 0;
-    /* If the master restarted empty, the replica keeps the old writes until it resynchronizes. */
-    if (view->lost > 0 && !view->lost_in_flight && !view->promoted) {
-        lost = keys > look_number(view->look, view->master, "keys") ? 0 : view->lost;
-        stored = keys;
-    }
-    box.name = "replica";
-    add_write_counts_to_box(stage, view, &box, keys == 0 ? 0 : stored, lost);
-    if (view->promoted && !box.state)
-        box.border = STYLE_GOOD;
-    else if (view->in_outage && !box.state)
+    if (box.state)
+        return box;
+    if (is_replica && view->in_outage)
         box.legend = SAY(UI_WARN("read-only"), UI_WARN("읽기 전용"));
+    else if (is_replica && redis == view->victim && view->has_failed_over)
+        box.legend = SAY("was the master", "이전 마스터");
+    else if (redis == view->master && view->has_failed_over)
+        box.border = STYLE_GOOD;
     return box;
 }
 
 /* Draws the replication link.  Its count goes above it, and what that count means below it. */
 static void draw_replication_link(struct stage *stage, const struct failover *view,
-                                  struct canvas *canvas, int row, struct rect master,
-                                  struct rect replica)
+                                  struct canvas *canvas, int row, struct rect left,
+                                  struct rect right)
 {
-    int columns = replica.column - master.column - master.columns;
-    bool broken = stage_is_dead(stage, 0, view->master) || stage_is_dead(stage, 0, view->replica) ||
-                  stage_is_cut(stage, 0, view->master, view->replica) || view->promoted;
-    struct ui_wire wire = {.state = broken ? WIRE_UNUSED : WIRE_FLOWING, .beat = stage->beat};
+    int columns = right.column - left.column - left.columns;
+    bool broken = stage_is_dead(stage, 0, view->master) || stage_is_dead(stage, 0, view->peer) ||
+                  stage_is_cut(stage, 0, view->master, view->peer) ||
+                  is_redis_replica(view->look, view->master);
+    struct ui_wire wire = {.state = broken ? WIRE_UNUSED : WIRE_FLOWING,
+                           .leftward = view->master == view->right,
+                           .beat = stage->beat};
     const char *in_flight = UI_FIT(columns, SAY("in flight", "전송 중"));
-    if (view->lost_in_flight && view->lost > 0) {
-        const char *number = redis_number(stage, STYLE_BAD, view->lost);
+    const struct figure *link = look_figure_of(view->look, view->peer, "master_link_status");
+    /* This counts only acknowledged writes, so 0 does not mean that the link is empty. */
+    int64_t behind = look_number(view->look, view->peer, "writes_behind");
+    if (view->lost_in_flight) {
+        const char *number = redis_number(stage, STYLE_BAD, view->latest_lost);
         wire.state = WIRE_FAILING;
+        wire.leftward = view->victim == view->right;
         wire.above = UI_FIT(columns, PRINT(UI_BAD("%s lost"), UI_BAD("%s건 유실"), number));
         wire.below = stage_print(stage, UI_BAD("%s"), in_flight);
         if (!wire.above[0]) {
             wire.above = number;
             wire.below = SAY(UI_BAD("lost"), UI_BAD("유실"));
         }
-    } else if (view->promoted) {
-        wire.state = view->demoted ? WIRE_FLOWING : WIRE_NONE;
-        wire.leftward = true;
-    } else if (!broken) {
-        enum style style = view->in_flight > 0 ? STYLE_WARN : STYLE_STRONG;
-        wire.above = UI_FIT(columns - 2, redis_amount(stage, style, view->in_flight),
-                            redis_number(stage, style, view->in_flight));
+    } else if (!is_redis_replica(view->look, view->peer)) {
+        wire.state = WIRE_NONE;
+    } else if (!broken && link->known && strcmp(link->value.words, "down") == 0) {
+        wire.above = SAY(UI_WARN("resync"), UI_WARN("동기화"));
+    } else if (!broken && behind > 0) {
+        wire.above = UI_FIT(columns - 2, redis_amount(stage, STYLE_WARN, behind),
+                            redis_number(stage, STYLE_WARN, behind));
         wire.below = in_flight[0] ? in_flight : SAY("behind", "지연");
     }
-    shape_connect_boxes(canvas, row, master, replica, &wire);
+    shape_connect_boxes(canvas, row, left, right, &wire);
 }
 
 /* --- The Sentinels ---------------------------------------------------------------------------- */
@@ -196,26 +284,31 @@ static void draw_sentinel_status(struct stage *stage, const struct failover *vie
                                  struct canvas *canvas, int row, int column, int columns)
 {
     const char *status = SAY("master responds", "마스터 응답 정상");
+    bool is_suspected = look_number(view->look, view->sentinel, "sdown") != 0;
     if (2 * view->running <= view->sentinels) {
         status = SAY(UI_BAD("no majority"), UI_BAD("과반 미달"));
-    } else if (view->announced) {
-        status = SAY(UI_GOOD("✓ failover done"), UI_GOOD("✓ 페일오버 완료"));
-    } else if (view->suspecting && view->replica && !view->replica->up) {
+    } else if (is_suspected && view->peer && !view->peer->up &&
+               stage_is_dead(stage, 0, view->master)) {
         status = SAY(UI_BAD("no replica"), UI_BAD("레플리카 없음"));
-    } else if (view->suspecting || view->promoted) {
+    } else if (is_suspected) {
         status = SAY(UI_WARN("failing over"), UI_WARN("페일오버 진행 중"));
-    } else if (view->in_outage) {
-        int64_t waited_ns =
-            view->silence_ns < view->timeout_ns ? view->silence_ns : view->timeout_ns;
+    } else if (stage_is_dead(stage, 0, view->master)) {
+        int64_t silence_ns = look_number(view->look, view->sentinel, "silence");
+        int64_t timeout_ns = stage_setting(stage, 0, view->sentinel, "down-after-milliseconds");
+        int64_t waited_ns = silence_ns < timeout_ns ? silence_ns : timeout_ns;
         const char *value = PRINT("%s of %s", "%s / %s", stage_seconds(stage, waited_ns),
-                                  stage_age(stage, (uint64_t)view->timeout_ns));
+                                  stage_age(stage, (uint64_t)timeout_ns));
         ui_meter(canvas, row, column, columns,
                  &(struct ui_meter){.label = SAY("waiting", "대기"),
                                     .value = value,
                                     .used = waited_ns,
-                                    .total = view->timeout_ns,
+                                    .total = timeout_ns,
                                     .style = STYLE_WARN});
         return;
+    } else if (is_redis_replica(view->look, view->master)) {
+        status = SAY(UI_WARN("no master"), UI_WARN("마스터 없음"));
+    } else if (view->has_failed_over && view->victim != view->master) {
+        status = SAY(UI_GOOD("✓ failover done"), UI_GOOD("✓ 페일오버 완료"));
     }
     ui_text(canvas, row, column, 0, STYLE_MUTED, UI_FIT(columns, status));
 }
@@ -225,6 +318,8 @@ static void draw_sentinel_group(struct stage *stage, const struct failover *view
                                 struct canvas *canvas, struct rect area)
 {
     const char *title = PRINT("%d Sentinels", "Sentinel %d대", view->sentinels);
+    if (view->running < view->sentinels)
+        title = PRINT("%d/%d Sentinels", "Sentinel %d/%d", view->running, view->sentinels);
     if (area.rows < SENTINEL_BOX_ROWS) {
         int column = ui_text(canvas, area.row, area.column, 0, STYLE_STRONG, title) + 2;
         draw_sentinel_status(stage, view, canvas, area.row, column,
@@ -234,34 +329,35 @@ static void draw_sentinel_group(struct stage *stage, const struct failover *view
     struct rect inside =
         ui_frame(canvas, area, 2,
                  &(struct ui_frame){.title = title,
-                                    .border = view->in_outage && !view->announced ? STYLE_WARN
-                                                                                  : STYLE_LINE});
+                                    .border = stage_is_dead(stage, 0, view->master) ? STYLE_WARN
+                                                                                    : STYLE_LINE});
     draw_sentinel_status(stage, view, canvas, inside.row, inside.column, inside.columns);
 }
 
 /* --- The layouts ------------------------------------------------------------------------------ */
 
 static void draw_master_and_replica(struct stage *stage, const struct failover *view,
-                                    struct canvas *canvas, int wire_row, struct rect master,
-                                    struct rect replica)
+                                    struct canvas *canvas, int wire_row, struct rect left,
+                                    struct rect right)
 {
-    struct ui_box box = make_master_box(stage, view, master.columns);
-    ui_box(canvas, master, &box);
-    if (!view->replica)
+    struct ui_box box = make_redis_box(stage, view, view->left, left.columns);
+    ui_box(canvas, left, &box);
+    if (!view->right)
         return;
-    box = make_replica_box(stage, view, replica.columns);
-    ui_box(canvas, replica, &box);
-    draw_replication_link(stage, view, canvas, wire_row, master, replica);
+    box = make_redis_box(stage, view, view->right, right.columns);
+    ui_box(canvas, right, &box);
+    draw_replication_link(stage, view, canvas, wire_row, left, right);
 }
 
-/* After a promotion, the client's wire passes below the old master. */
-static void draw_client_wire_to_replica(struct stage *stage, const struct failover *view,
-                                        struct canvas *canvas, struct rect client,
-                                        struct rect replica)
+/* The client's wire to the right box passes below the left one. */
+static void draw_client_wire_to_right_box(struct stage *stage, const struct failover *view,
+                                          struct canvas *canvas, struct rect client,
+                                          struct rect right)
 {
-    int row = replica.row + replica.rows, from = client.column + client.columns / 2;
-    int to = replica.column + replica.columns / 2;
-    struct ui_wire wire = shape_make_request_wire(stage, view->client, view->replica);
+    int row = right.row + right.rows, from = client.column + client.columns / 2;
+    int to = right.column + right.columns / 2;
+    struct ui_wire wire = shape_make_request_wire(stage, view->client, view->right);
+    wire.state = view->in_outage ? WIRE_FAILING : wire.state;
     for (int i = client.row + client.rows; i < row; i++)
         ui_text(canvas, i, from, 0, STYLE_LINE, "│");
     ui_text(canvas, row, from, 0, STYLE_LINE, "╰");
@@ -273,17 +369,17 @@ static void draw_wide_failover_layout(struct stage *stage, const struct failover
                                       struct canvas *canvas)
 {
     int columns = canvas->columns, rows = ui_min(canvas->rows, FAILOVER_MAX_ROWS);
-    bool wide = columns >= FAILOVER_WIDE_COLUMNS, bypassed = view->target != view->master;
+    bool wide = columns >= FAILOVER_WIDE_COLUMNS, bypassed = view->target != view->left;
     int sentinel_rows = !view->sentinels ? 0 : rows >= 8 ? SENTINEL_BOX_ROWS : rows >= 5;
     int box_rows = ui_min(rows - 1 - sentinel_rows, 7), middle = sentinel_rows + (box_rows - 1) / 2;
     int client_columns = wide ? 25 : 17, client_rows = ui_min(box_rows, 5);
     int wire = wide ? 7 : 4, link = wide ? 15 : 11;
     int spare = columns - client_columns - wire - link;
-    int master_columns = wide ? spare / 2 : ui_max(spare / 2, ui_min(24, spare - 16));
+    int left_columns = wide ? spare / 2 : ui_max(spare / 2, ui_min(24, spare - 16));
     struct rect client = {middle - (client_rows - 1) / 2, 0, client_rows, client_columns};
-    struct rect master = {sentinel_rows, client_columns + wire, box_rows, master_columns};
-    int replica_column = master.column + master_columns + link;
-    struct rect replica = {sentinel_rows, replica_column, box_rows, columns - replica_column};
+    struct rect left = {sentinel_rows, client_columns + wire, box_rows, left_columns};
+    int right_column = left.column + left_columns + link;
+    struct rect right = {sentinel_rows, right_column, box_rows, columns - right_column};
     struct ui_box box = shape_make_writer_box(stage, view->client, client_columns);
     const char *failures = shape_format_failures(stage, view->client, view->in_outage);
     if (!wide && client_rows == 3) /* The box has no second row to say what the number counts. */
@@ -294,20 +390,20 @@ static void draw_wide_failover_layout(struct stage *stage, const struct failover
     else if (failures)
         box = (struct ui_box){.title = box.title, .lines = {failures}};
     ui_box(canvas, client, &box);
-    draw_master_and_replica(stage, view, canvas, middle, master, replica);
+    draw_master_and_replica(stage, view, canvas, middle, left, right);
     if (bypassed) {
-        draw_client_wire_to_replica(stage, view, canvas, client, replica);
+        draw_client_wire_to_right_box(stage, view, canvas, client, right);
     } else {
-        struct ui_wire request = shape_make_request_wire(stage, view->client, view->master);
-        request.state = view->demoted ? WIRE_FAILING : request.state;
-        shape_connect_boxes(canvas, middle, client, master, &request);
+        struct ui_wire request = shape_make_request_wire(stage, view->client, view->left);
+        request.state = view->in_outage ? WIRE_FAILING : request.state;
+        shape_connect_boxes(canvas, middle, client, left, &request);
     }
     if (!view->sentinels || (!sentinel_rows && bypassed))
         return;
-    int width = ui_min(columns - master.column - 2, 45);
+    int width = ui_min(columns - left.column - 2, 45);
     draw_sentinel_group(stage, view, canvas,
                         (struct rect){sentinel_rows ? 0 : box_rows,
-                                      (master.column + columns - width) / 2, sentinel_rows, width});
+                                      (left.column + columns - width) / 2, sentinel_rows, width});
 }
 
 /* The client is a line above the boxes, and an arrow leads from it to the box that it writes to. */
@@ -316,11 +412,11 @@ static void draw_narrow_failover_layout(struct stage *stage, const struct failov
 {
     int columns = canvas->columns, rows = ui_min(canvas->rows, FAILOVER_MAX_ROWS);
     int sentinel_rows = view->sentinels > 0, top = ui_min(rows - sentinel_rows - 3, 2);
-    int width = view->replica ? (columns - ui_max(columns / 5, 6)) / 2 : columns;
+    int width = view->right ? (columns - ui_max(columns / 5, 6)) / 2 : columns;
     width = ui_max(width, ui_min(15, (columns - 6) / 2));
-    struct rect master = {top, 0, rows - top - sentinel_rows, width};
-    struct rect replica = {top, columns - width, master.rows, width};
-    draw_master_and_replica(stage, view, canvas, top + (master.rows - 1) / 2, master, replica);
+    struct rect left = {top, 0, rows - top - sentinel_rows, width};
+    struct rect right = {top, columns - width, left.rows, width};
+    draw_master_and_replica(stage, view, canvas, top + (left.rows - 1) / 2, left, right);
     if (sentinel_rows)
         draw_sentinel_group(stage, view, canvas, (struct rect){rows - 1, 1, 1, columns - 2});
     if (top == 0)
@@ -334,7 +430,7 @@ static void draw_narrow_failover_layout(struct stage *stage, const struct failov
     ui_text(canvas, 0, column, 0, STYLE_MUTED, UI_FIT(columns - column, note));
     if (top == 1)
         return;
-    int arrow = view->target == view->master ? 4 : replica.column + 4;
+    int arrow = view->target == view->left ? 4 : right.column + 4;
     enum style style = view->in_outage ? STYLE_BAD | STYLE_BOLD : STYLE_FLOW;
     if (arrow > 4) {
         ui_text(canvas, 1, 4, 0, style, "╰");

@@ -14,13 +14,28 @@ enum {
     PERSISTENCE_MAX_ROWS = 9
 };
 
+#define AFTERMATH_NS  (15 * SECOND_NS) /* After this time, the writes at risk replace the loss. */
+#define SLOW_FSYNC_NS (50 * MS_NS)
+
 struct persistence {
     const struct look *look;
     const struct part *client, *redis;
     struct writes writes;
     bool has_aof, is_loading;
-    int64_t restored; /* The acknowledged writes that the running process loaded at its start. */
+    bool in_aftermath; /* Redis is down, or its latest fault is recent. */
+    int64_t lost;      /* What the latest fault lost, or 0 after its aftermath. */
+    int64_t restored;  /* The acknowledged writes that the running process loaded at its start. */
 };
+
+static void read_latest_loss(const struct stage *stage, struct persistence *view)
+{
+    const struct look *before = stage->before[0];
+    const struct part *earlier = before ? look_part(before, view->redis->name) : NULL;
+    int64_t lost = view->writes.gone - (earlier ? (int64_t)earlier->loss.lost : 0);
+    view->in_aftermath = !before || !view->redis->up || view->is_loading || stage->ended ||
+                         view->look->now_ns - before->now_ns < AFTERMATH_NS;
+    view->lost = view->in_aftermath && lost > 0 ? lost : 0;
+}
 
 static bool read_persistence_state(const struct stage *stage, const struct canvas *canvas,
                                    struct persistence *view)
@@ -34,6 +49,8 @@ static bool read_persistence_state(const struct stage *stage, const struct canva
         view->is_loading = look_number(view->look, view->redis, "loading") != 0;
         view->restored = view->is_loading ? 0 : look_number(view->look, view->redis, "restored");
     }
+    if (view->redis)
+        read_latest_loss(stage, view);
     return view->redis && view->redis->kind == KIND_STORE && canvas->rows >= 4 &&
            canvas->columns >= PERSISTENCE_MIN_COLUMNS;
 }
@@ -66,7 +83,10 @@ static void add_unsaved_writes_to_box(struct stage *stage, struct ui_box *box, i
 static void add_recovery_to_box(struct stage *stage, const struct persistence *view,
                                 struct ui_box *box)
 {
-    if (view->restored == 0)
+    if (!view->in_aftermath && view->writes.gone > 0)
+        box->lines[1] = PRINT("%s lost earlier", "이전 유실 %s건",
+                              redis_number(stage, STYLE_MUTED, view->writes.gone));
+    if (view->restored == 0 || !view->in_aftermath)
         return;
     const char *count = redis_number(stage, STYLE_GOOD, view->restored);
     int64_t load_ns = look_number(view->look, view->redis, "load_time");
@@ -89,7 +109,7 @@ static void add_saved_writes_to_dots(const struct stage *stage, const struct per
     int64_t due = (int64_t)(look_setting(view->look, view->client, "rate") / RATE_ONE) * seconds;
     if (saved > 0)
         *dots = (struct ui_dots){.groups = {{restored, STYLE_GOOD},
-                                            {writes->gone, STYLE_BAD},
+                                            {view->lost, STYLE_BAD},
                                             {saved - restored, STYLE_GOOD},
                                             {writes->risk, STYLE_WARN}},
                                  .unit = dots->unit};
@@ -111,15 +131,20 @@ static struct ui_box make_memory_box(struct stage *stage, const struct persisten
         box.state = SAY("LOADING", "로딩 중");
         box.border = STYLE_WARN;
     }
-    if (!view->redis->up || view->is_loading || (stage->ended && view->restored > 0)) {
-        box.lines[0] = SAY(UI_GOOD("nothing lost"), UI_GOOD("유실 없음"));
+    if (!view->redis->up || view->is_loading || (view->in_aftermath && writes->gone > 0) ||
+        (stage->ended && view->restored > 0)) {
+        box.lines[0] = writes->gone > 0 ? SAY(UI_GOOD("no new loss"), UI_GOOD("추가 유실 없음"))
+                                        : SAY(UI_GOOD("nothing lost"), UI_GOOD("유실 없음"));
     } else {
         box.lines[0] =
             PRINT("%s only in memory", "메모리에만 %s", redis_amount(stage, style, writes->risk));
         box.short_lines[0] =
             PRINT("%s only here", "여기만 %s건", redis_number(stage, style, writes->risk));
     }
-    add_unsaved_writes_to_box(stage, &box, writes->gone, writes->risk);
+    add_unsaved_writes_to_box(stage, &box, view->lost, writes->risk);
+    if (view->lost > 0 && view->lost < writes->gone)
+        box.lines[0] = PRINT(UI_BAD("%s more lost"), UI_BAD("%s건 추가 유실"),
+                             redis_number(stage, STYLE_BAD, view->lost));
     add_saved_writes_to_dots(stage, view, &box.dots);
     add_recovery_to_box(stage, view, &box);
     if (columns < 30) /* The legend would take the whole border. */
@@ -159,8 +184,15 @@ static void add_file_size_to_box(struct stage *stage, const struct persistence *
 static struct ui_box make_disk_box(struct stage *stage, const struct persistence *view,
                                    int64_t writes, int columns)
 {
-    struct ui_box box = {
-        .title = SAY("disk", "디스크"), .name = "disk", .lines = {SAY("empty", "비어 있음")}};
+    struct ui_box box = {.title = SAY("disk", "디스크"),
+                         .name = "disk",
+                         .component = view->redis->name,
+                         .lines = {SAY("empty", "비어 있음")}};
+    const struct part *host = look_part_id(view->look, view->redis->machine);
+    if (look_setting(view->look, host, "fsync") >= SLOW_FSYNC_NS) {
+        box.title = UI_FIT(columns - 4, SAY("slow disk", "느린 디스크"), box.title);
+        box.border = STYLE_WARN;
+    }
     if (view->redis->destroyed) {
         box.border = STYLE_BAD;
         box.lines[0] = SAY(UI_BAD("destroyed"), UI_BAD("파괴됨"));
@@ -261,24 +293,13 @@ static struct ui_box make_aof_layer_box(struct stage *stage, const char *title, 
     return box;
 }
 
-static bool has_ever_lost_power(const struct stage *stage, const struct part *host)
-{
-    for (uint32_t i = 0; host && i < stage->news_count; i++)
-        if (stage_has_news(stage, 0, &stage->news[i]) &&
-            (trace_roles(stage->news[i].what) & TRACE_IS_FAULT) &&
-            strcmp(stage->news[i].who, host->name) == 0)
-            return true;
-    return host && !host->up;
-}
-
 /* A killed process loses only its own buffer, because the page cache belongs to the OS. */
 static struct aof_layers make_aof_layers(struct stage *stage, const struct persistence *view)
 {
     const struct part *redis = view->redis, *host = look_part_id(view->look, redis->machine);
     bool has_power = !host || host->up;
-    int64_t lost = view->writes.gone,
-            buffer_lost = read_metric_before_fault(stage, redis, "at_risk_kill");
-    if (buffer_lost > lost || !has_ever_lost_power(stage, host))
+    int64_t lost = view->lost, buffer_lost = read_metric_before_fault(stage, redis, "at_risk_kill");
+    if (buffer_lost > lost || !shape_has_latest_fault_hit_host(stage, redis))
         buffer_lost = lost;
     int64_t unwritten = look_number(view->look, redis, "at_risk_kill");
     int64_t cached = has_power ? look_number(view->look, redis, "at_risk_power") - unwritten : 0;
@@ -288,7 +309,8 @@ static struct aof_layers make_aof_layers(struct stage *stage, const struct persi
         .buffer = make_aof_layer_box(stage, SAY("AOF buffer", "AOF 버퍼"), buffer_lost, buffered),
         .page_cache =
             make_aof_layer_box(stage, SAY("page cache", "페이지 캐시"), lost - buffer_lost, cached),
-        .on_disk = view->writes.acked - lost - buffered - cached};
+        .on_disk = view->writes.acked - view->writes.gone - buffered - cached};
+    layers.buffer.component = layers.page_cache.component = redis->name;
     layers.buffer.name = "buffer";
     layers.buffer.dots = (struct ui_dots){0};
     layers.buffer.legend = SAY("in Redis", "Redis 내부");

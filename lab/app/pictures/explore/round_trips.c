@@ -122,8 +122,16 @@ static void draw_request_box(struct stage *stage, struct canvas *canvas, struct 
 {
     const char *trips = stage_count(stage, queries->trips);
     struct ui_frame frame = {
-        .title = SAY("one request", "요청 1건"),
+        .title = UI_FIT(area.columns - ui_width("╭  ─ 000 round trips ─╮"),
+                        SAY("mean request so far", "지금까지의 요청 평균"),
+                        SAY("mean request", "요청 평균")),
         .tag = PRINT(UI_STRONG("%s") " round trips", "왕복 " UI_STRONG("%s") "번", trips)};
+    const struct part *server = chain_first(stage->looks[0], KIND_SERVER);
+    const char *state = stage_state(stage, 0, server);
+    if (state) {
+        frame.tag = stage_print(stage, UI_BAD_BOLD("%s"), state);
+        frame.border = STYLE_BAD;
+    }
     struct rect inside = ui_frame(canvas, area, 1, &frame);
     int code_columns = 0;
     for (int i = 0; i < queries->count; i++)
@@ -141,6 +149,8 @@ static void draw_request_box(struct stage *stage, struct canvas *canvas, struct 
     else
         frame.legend = SAY("● = 1 round trip", "● = 왕복 1번");
     ui_frame(canvas, area, 1, &frame);
+    if (server)
+        ui_parts_add(canvas, area, NULL, server->name);
 }
 
 /* The wires are as long as a round trip takes, as far as there is room. */
@@ -158,7 +168,8 @@ static void draw_database_box_and_wires(struct stage *stage, struct canvas *canv
     ui_wire(canvas, middle - 1, column, length, &wire);
     wire.leftward = true;
     ui_wire(canvas, middle + 1, column, length, &wire);
-    if (trip_ns && !queries->pool_waits) /* A wait for the pool is no part of a round trip. */
+    /* After a fault or beside another route, the mean includes waits that are no round trips. */
+    if (trip_ns && !queries->pool_waits && !stage->before[0] && look->code.listing_count == 1)
         ui_center(canvas, middle, column, length, STYLE_TEXT,
                   format_round_trip_time(stage, trip_ns));
     struct ui_meter cpu = chain_cpu(stage, 0, database, false);

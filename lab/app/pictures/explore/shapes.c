@@ -1,6 +1,8 @@
 /* What the pictures of Explore share.  See shapes.h. */
 #include "lab/app/pictures/explore/shapes.h"
 
+#include "lab/tui/ui/chart.h"
+
 enum { DEFAULT_SPAN_S = 60, MIN_DOT_CAPACITY = 10, ONE_LINE_WRITER_COLUMNS = 24 };
 
 const char *shape_get_component_state(const struct stage *stage, const struct part *part)
@@ -23,6 +25,19 @@ const char *shape_get_client_title(const struct stage *stage, const struct part 
     return strcmp(client->name, "orders") == 0  ? SAY("order app", "주문 앱")
            : strcmp(client->name, "users") == 0 ? SAY("users", "사용자")
                                                 : client->name;
+}
+
+bool shape_has_latest_fault_hit_host(const struct stage *stage, const struct part *part)
+{
+    const struct part *host = look_part_id(stage->looks[0], part->machine);
+    for (uint32_t i = 0; host && stage->before[0] && i < stage->news_count; i++) {
+        const struct news *news = &stage->news[i];
+        if (stage_has_news(stage, 0, news) && news->time_ns >= stage->before[0]->now_ns &&
+            (news->what == TRACE_POWER_CUT || news->what == TRACE_DESTROYED) &&
+            strcmp(news->who, host->name) == 0)
+            return true;
+    }
+    return host && !host->up;
 }
 
 struct ui_box shape_make_writer_box(struct stage *stage, const struct part *client, int columns)
@@ -90,6 +105,10 @@ void shape_connect_boxes(struct canvas *canvas, int row, struct rect from, struc
     ui_wire(canvas, row, column, to.column - column, wire);
 }
 
+const struct bar_style bar_healthy = {STYLE_FLOW, STYLE_BASE | STYLE_BOLD, STYLE_FLOW, "█"};
+const struct bar_style bar_waiting = {STYLE_WARN, STYLE_BASE | STYLE_BOLD, STYLE_WARN, "▒"};
+const struct bar_style bar_failing = {STYLE_BAD, STYLE_BASE | STYLE_BOLD, STYLE_BAD, "×"};
+
 void shape_fill_bar(struct canvas *canvas, int row, int column, int columns,
                     const struct bar_style *style, const char *label)
 {
@@ -120,4 +139,45 @@ bool shape_write_text_if_area_blank(struct canvas *canvas, int row, int column, 
     }
     ui_text(canvas, row, column, 0, style, text);
     return true;
+}
+
+int shape_scale_amount(int64_t amount, int64_t total, int cells)
+{
+    if (amount <= 0 || cells <= 0)
+        return 0;
+    return amount >= total ? cells : ui_max(1, (int)((amount * cells + total / 2) / total));
+}
+
+int64_t shape_draw_pile(struct canvas *canvas, struct rect area, const struct shape_pile *pile)
+{
+    if (area.rows < 1 || area.columns < 1 || pile->count < 1)
+        return 1;
+    const int slots = area.rows * ((area.columns + 1) / 2);
+    const int64_t scale = pile->count > pile->scale ? pile->count : pile->scale;
+    const int64_t per_dot = ui_round_up((scale + slots - 1) / slots);
+    for (int i = 0; i * per_dot < pile->count; i++) {
+        const bool is_abandoned = i * per_dot < pile->abandoned;
+        ui_text(canvas, area.row + area.rows - 1 - i % area.rows,
+                area.column + area.columns - 1 - 2 * (i / area.rows), 0,
+                is_abandoned ? STYLE_BAD : pile->style, is_abandoned ? "○" : "●");
+    }
+    return per_dot;
+}
+
+const char *shape_format_waiting(struct stage *stage, int64_t count)
+{
+    return stage_amount(stage, STYLE_WARN, count, "%s waiting", "%s건 대기");
+}
+
+int shape_draw_component_label(struct stage *stage, struct canvas *canvas, struct rect area,
+                               const struct part *part, const char *title)
+{
+    const char *state = shape_get_component_state(stage, part);
+    const char *whole = state ? stage_print(stage, "%s %s", title, state) : title;
+    const int end = ui_text_ellipsis(canvas, area.row, area.column, area.column + area.columns,
+                                     state ? STYLE_BAD | STYLE_BOLD : STYLE_STRONG,
+                                     ui_width(whole) <= area.columns ? whole : title);
+    ui_parts_add(canvas, (struct rect){area.row, area.column, 1, end - area.column}, NULL,
+                 part->name);
+    return end + 1;
 }

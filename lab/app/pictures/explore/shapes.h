@@ -11,6 +11,8 @@ const char *shape_get_component_state(const struct stage *stage, const struct pa
 struct ui_box shape_make_component_box(const struct stage *stage, const struct part *part,
                                        const char *title);
 const char *shape_get_client_title(const struct stage *stage, const struct part *client);
+/* Returns true if the latest fault took down the component's host, even if it is up again. */
+bool shape_has_latest_fault_hit_host(const struct stage *stage, const struct part *part);
 /* Returns the box of a client that writes, with the count of its acknowledged writes. */
 struct ui_box shape_make_writer_box(struct stage *stage, const struct part *client, int columns);
 /* Returns "900 failed", "no response" while the first requests of an outage wait, or NULL. */
@@ -36,11 +38,31 @@ struct bar_style {
     enum style flat;
     const char *flat_glyph;
 };
+extern const struct bar_style bar_healthy, bar_waiting, bar_failing;
 /* Fills one row of `columns` cells.  The label is centered, or left out if it does not fit. */
 void shape_fill_bar(struct canvas *canvas, int row, int column, int columns,
                     const struct bar_style *style, const char *label);
 /* Writes text only if it fits and has a blank cell on each side.  Returns whether it did. */
 bool shape_write_text_if_area_blank(struct canvas *canvas, int row, int column, enum style style,
                                     const char *text);
+
+/* Returns the amount's share of the cells, from 0 to `cells`.  A positive amount gets at least 1.
+ */
+int shape_scale_amount(int64_t amount, int64_t total, int cells);
+
+/* Requests that wait, of which the oldest may have been abandoned by their client. */
+struct shape_pile {
+    int64_t count, abandoned;
+    enum style style;
+    int64_t scale; /* The area has room for at least so many, so that piles can be compared. */
+};
+/* Stacks dots against the area's right edge, and returns how many requests a dot stands for. */
+int64_t shape_draw_pile(struct canvas *canvas, struct rect area, const struct shape_pile *pile);
+const char *shape_format_waiting(struct stage *stage, int64_t count); /* "17 waiting" */
+
+/* Stands in for a component's box: writes its title and any state at the start of the area, and
+ * gives that text the component's name.  Returns the column at which more text may follow. */
+int shape_draw_component_label(struct stage *stage, struct canvas *canvas, struct rect area,
+                               const struct part *part, const char *title);
 
 #endif

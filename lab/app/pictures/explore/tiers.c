@@ -138,6 +138,9 @@ static void trace_requests_through_tiers(const struct stage *stage, struct tiers
                     find_request_call(tiers->look, caller->part, callee->part);
                 callee->called |= caller->called && !caller->state && call && call->used;
             }
+    /* A path can be complete and still fail, as with a read-only replica or a stale connection. */
+    bool is_stalled = look_number(tiers->look, client->part, "failed") > 0 &&
+                      look_number(tiers->look, client->part, "throughput") == 0;
     bool next_succeeds = true;
     for (int i = tiers->count - 1; i >= 0; i--) {
         struct tier *tier = &tiers->list[i];
@@ -146,8 +149,11 @@ static void trace_requests_through_tiers(const struct stage *stage, struct tiers
                               is_tier_sending_requests(tier - 1) && !is_tier_sending_requests(tier);
         for (int k = 0; k < tier->count; k++) {
             struct tier_member *member = &tier->members[k];
+            bool rejects_writes = redis_has_role(tiers->look, member->part, "replica") &&
+                                  writes_of_all(tiers->look).acked > 0;
             member->ejected = has_no_backend && !member->state;
-            member->succeeds = member->called && !member->state && next_succeeds;
+            member->succeeds =
+                member->called && !member->state && next_succeeds && !is_stalled && !rejects_writes;
             any = any || member->succeeds;
         }
         next_succeeds = any;
@@ -182,6 +188,11 @@ static const char *format_member_status(struct stage *stage, const struct tiers 
                            UI_FIT(columns, member->state, SAY("DOWN", "다운")));
     if (member->succeeds)
         return SAY(UI_FLOW("serving"), UI_FLOW("처리 중"));
+    if (member->called && redis_has_role(tiers->look, part, "replica"))
+        return UI_FIT(columns, SAY(UI_WARN("read-only"), UI_WARN("읽기 전용")),
+                      SAY(UI_WARN("errors"), UI_WARN("에러")));
+    if (member->called && redis_has_role(tiers->look, part, "master"))
+        return SAY("master", "마스터");
     if (member->called)
         return SAY(UI_WARN("errors"), UI_WARN("에러"));
     if (member->ejected)
@@ -189,10 +200,13 @@ static const char *format_member_status(struct stage *stage, const struct tiers 
                       SAY(UI_WARN("failing"), UI_WARN("비정상")));
     if (redis_has_role(tiers->look, part, "replica"))
         return SAY("replica", "레플리카");
-    if (part->family != part->id && redis_has_role(tiers->look, part, "master"))
+    bool is_master = tier->count > 1 && redis_has_role(tiers->look, part, "master");
+    if (is_master && index > 0 && !redis_has_role(tiers->look, tier->members[0].part, "replica"))
         return stage_print(stage, UI_WARN("%s"),
                            UI_FIT(columns, SAY("promoted, unused", "승격됨, 요청 없음"),
                                   SAY("promoted", "승격됨"), SAY("idle", "승격")));
+    if (is_master)
+        return SAY("master", "마스터");
     return part->kind == KIND_BALANCER && part->family != part->id ? SAY("standby", "스탠바이")
                                                                    : SAY("idle", "유휴");
 }

@@ -88,6 +88,11 @@ static inline uint32_t fix_numbered_rows(const struct model *model)
 
 /* Returns whether a line of flow.changes records tried rows, and so is not a command. */
 bool fix_is_record(const char *line);
+/* Returns the hash under which a source without a name is stored. */
+uint32_t fix_hash_source(const struct fix_table *table, unsigned source);
+/* Returns the source that has this hash or had it earlier, or -1.  `text` is the English one. */
+int fix_find_source_by_hash(const struct fix_table *table, const struct lesson_text *text,
+                            uint32_t hash);
 /* Appends the commands of flow.changes, which --plain edits, to an empty text. */
 void fix_add_stored_commands(struct text *to, const struct model *model, const char *separator);
 /* Runs those commands as one row, and returns that row.  The model must not work in slices. */

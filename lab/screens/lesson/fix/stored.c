@@ -2,10 +2,10 @@
  * Keeps the tried rows in the attempt's stored lines, and the learner's own fix beyond the attempt.
  *
  * A stored line is a command, and all of them apply together, as --plain and earlier releases
- * expect.  Tried rows are therefore stored as comments, such as "# tried @1c0ffee5,@2a+@3b" or
- * "# tried 0 set shop queue=5".  An option is named by a hash of its commands, because an author
- * may change or reorder the options.  Only the changes are stored, because running them again gives
- * the same results.
+ * expect.  Tried rows are therefore stored as comments, such as "# tried =aof,@2a+@3b" or
+ * "# tried 0 set shop queue=5".  An author may change or reorder the options, so an option is
+ * stored by its name.  Without one, and in releases up to 0.10.0, it is a hash of its commands.
+ * Only the changes are stored, because running them again gives the same results.
  */
 #include <assert.h>
 #include <stdlib.h>
@@ -45,20 +45,31 @@ struct fix_table *fix_table_open(const struct model *model)
     return table;
 }
 
+/* The table takes its options from the English text. */
+static const struct lesson_text *get_options_text(const struct model *model)
+{
+    return &flow_of(model)->lesson->text[LANGUAGE_EN];
+}
+
 /* --- Writing ---------------------------------------------------------------------------------- */
 
-static uint32_t source_hash(const struct fix_table *table, unsigned source)
+uint32_t fix_hash_source(const struct fix_table *table, unsigned source)
 {
     uint64_t hash = fix_hash(HASH_START, table->sources[source] ? table->sources[source] : "");
     return (uint32_t)(hash ^ hash >> 32);
 }
 
-static void add_change(struct text *to, const struct fix_table *table, const struct change *change)
+static void add_change(struct text *to, const struct model *model, const struct change *change)
 {
+    struct lesson_option option;
     const char *separator = "";
     for (unsigned i = 0; i < FIX_SOURCES; i++)
         if (change->sources & SOURCE_BIT(i)) {
-            text_printf(to, "%s@%" PRIx32, separator, source_hash(table, i));
+            if (i < FIX_MAX_OPTIONS && lesson_option(get_options_text(model), i, &option) &&
+                option.name)
+                text_printf(to, "%s=%s", separator, option.name);
+            else
+                text_printf(to, "%s@%" PRIx32, separator, fix_hash_source(fix_of(model)->table, i));
             separator = "+";
         }
     text_printf(to, "%s%s%s", change->sources ? "" : "0", change->own[0] ? " " : "", change->own);
@@ -77,7 +88,7 @@ void fix_save_rows(struct model *model)
         const struct change *change = &table->trials[i].change;
         char spec[LINE_BYTES - sizeof RECORD] = "";
         struct text text = TEXT(spec);
-        add_change(&text, table, change);
+        add_change(&text, model, change);
         if (table->trials[i].state == TRIAL_UNTRIED || text.cut)
             continue;
         if (line.at && line.used + text.used + 2 < LINE_BYTES) {
@@ -105,7 +116,7 @@ static void save_own_fix(struct model *model, const struct trial *trial)
     text_add(&TEXT(result.topic), OWN_FIX_TOPIC);
     text_add(&TEXT(result.subject), flow_of(model)->lesson->id);
     text_add(&TEXT(result.name), result.number ? "passed" : "tried");
-    add_change(&words, fix_of(model)->table, &trial->change);
+    add_change(&words, model, &trial->change);
     if (!words.cut)
         progress_result(model->progress, &result, model->wall_ms ? model->wall_ms() : 0);
     save_trouble(model);
@@ -153,35 +164,51 @@ static bool append_source(const struct fix_table *table, unsigned source, struct
     return true;
 }
 
+int fix_find_source_by_hash(const struct fix_table *table, const struct lesson_text *text,
+                            uint32_t hash)
+{
+    for (unsigned i = 0; i < FIX_SOURCES; i++)
+        if (table->sources[i] && fix_hash_source(table, i) == hash)
+            return (int)i;
+    int option = lesson_find_option_by_former_hash(text, hash);
+    return option < FIX_MAX_OPTIONS ? option : -1;
+}
+
 /* Reads one source of a record and advances *record.  Returns false if the lesson no longer has
  * it.  Version 0.7.0 wrote option numbers, which do not say what the option was then. */
-static bool read_source(const struct fix_table *table, const char **record, struct change *change)
+static bool read_source(const struct model *model, const char **record, struct change *change)
 {
+    const struct fix_table *table = fix_of(model)->table;
+    if (**record == '=') {
+        size_t length = strspn(++*record, LESSON_OPTION_NAME_CHARS);
+        int option = lesson_find_option_by_name(get_options_text(model), *record, length);
+        *record += length;
+        return option >= 0 && option < FIX_MAX_OPTIONS && table->sources[option] &&
+               append_source(table, (unsigned)option, change);
+    }
     bool is_hash = **record == '@';
     char *end;
     unsigned long number = strtoul(*record + is_hash, &end, is_hash ? 16 : 10);
     *record = end;
-    for (unsigned i = 0; i < FIX_SOURCES; i++) {
-        bool matches = is_hash ? source_hash(table, i) == number
-                               : i == SOURCE_STORED && number == SOURCE_STORED + 1;
-        if (matches && table->sources[i])
-            return append_source(table, i, change);
-    }
-    return !is_hash && number == 0;
+    if (!is_hash)
+        return number == 0 ||
+               (number == SOURCE_STORED + 1 && append_source(table, SOURCE_STORED, change));
+    int source = fix_find_source_by_hash(table, get_options_text(model), (uint32_t)number);
+    return source >= 0 && table->sources[source] && append_source(table, (unsigned)source, change);
 }
 
 /* A row is dropped if any of its options is gone, because the rest would be a different fix. */
-static void restore_record(struct fix_table *table, const char *record)
+static void restore_record(const struct model *model, const char *record)
 {
     struct change change = {0};
     for (bool known = true;; record++) {
-        known &= read_source(table, &record, &change);
+        known &= read_source(model, &record, &change);
         if (*record == '+')
             continue;
         if (*record == ' ')
             known &= append_typed_commands(&change, record + 1);
         if (known)
-            restore(table, &change);
+            restore(fix_of(model)->table, &change);
         if (*record != ',')
             return;
         change = (struct change){0};
@@ -199,7 +226,7 @@ static void restore_own_fix(const struct model *model)
     for (uint32_t i = 1; i < count && i < OWN_FIXES_READ; i++)
         best = results[i].number > results[best].number ? i : best;
     if (count)
-        restore_record(fix_of(model)->table, results[best].words);
+        restore_record(model, results[best].words);
     free(results);
 }
 
@@ -238,7 +265,7 @@ void fix_restore_rows(struct model *model)
     restore(table, &stored);
     for (uint32_t i = 0; i < flow->change_count; i++)
         if (fix_is_record(flow->changes[i]))
-            restore_record(table, flow->changes[i] + strlen(RECORD));
+            restore_record(model, flow->changes[i] + strlen(RECORD));
     if (model->progress)
         restore_own_fix(model);
 }

@@ -13,7 +13,8 @@
 static int count_complete_rows(const struct explore *explore)
 {
     int values[EXPERIMENT_VALUES], value_count = explore_list_values(explore, values), count = 0;
-    if (explore_is_computing(explore) || (explore->stepper && !stepper_shows_table(explore)))
+    if (explore_is_computing(explore) || explore_awaits_result(explore) ||
+        (explore->stepper && !stepper_shows_table(explore)))
         return 0;
     for (int i = 0; i < value_count; i++) {
         if (explore_is_result_hidden_by_tour(explore, values[i]))

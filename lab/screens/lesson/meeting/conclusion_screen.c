@@ -169,5 +169,6 @@ const struct screen conclusion_screen = {.name = "conclusion",
                                          .step = explore_select_adjacent_value,
                                          .row_clicked = explore_click_row,
                                          .item_clicked = explore_click_item,
+                                         .seek = explore_seek,
                                          .list_menu = explore_list_menu_items,
                                          .describe = explore_describe_screen};

@@ -68,9 +68,8 @@ static void save_note(struct model *model)
     if (model->session && !(explore_is_shown(model) && explore_get_state(model)->stepper)) {
         text_add(&text, *remark ? " (" : "");
         clock_add(&text,
-                  explore_is_shown(model)
-                      ? playback_get_clock_ns(&explore_get_state(model)->playback)
-                      : model->look.now_ns,
+                  explore_is_shown(model) ? explore_get_state(model)->player.shown_ns
+                                          : model->look.now_ns,
                   1);
         add_status(&text, model);
         if (!flow_active(model)) /* A lesson does not show these metrics. */
@@ -101,8 +100,8 @@ static const struct screen note_field = {
 void note_open(struct model *model)
 {
     drive_play(model, false);
-    if (explore_is_shown(model) && explore_get_state(model)->playback.is_playing)
-        explore_toggle_playback(model);
+    if (explore_is_shown(model) && explore_get_state(model)->player.is_playing)
+        explore_toggle_pause(model);
     meeting_of(model)->noting_from = model->asking;
     model->asking = &note_field;
     field_clear(&model->field);

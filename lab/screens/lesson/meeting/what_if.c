@@ -65,5 +65,6 @@ const struct screen what_if_screen = {.name = "what-if",
                                       .step = explore_select_adjacent_value,
                                       .row_clicked = explore_click_row,
                                       .item_clicked = explore_click_item,
+                                      .seek = explore_seek,
                                       .list_menu = explore_list_menu_items,
                                       .describe = explore_describe_screen};

@@ -7,13 +7,15 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lab/base/words/printable.h"
 #include "lab/screens/lesson/fix/fix.h"
 #include "lab/screens/lesson/flow/save.h"
 #include "lab/screens/lesson/plain/lines.h"
 #include "lab/session/language/script.h"
 #include "sim/engine/ascii.h"
 
-#define AT_START "00:00.0  " /* The prompt echoes a command at 0 s after this. */
+#define OPTION_WORD "option"
+#define AT_START    "00:00.0  " /* The prompt echoes a command at 0 s after this. */
 
 static bool has_run(const struct model *model)
 {
@@ -161,6 +163,19 @@ static void print_real_lines(const struct model *model)
     }
 }
 
+static void print_option_names(const struct model *model)
+{
+    struct lesson_option option;
+    const char *heading =
+        tr(model->language, "Names for `option NAME`: ", "`option NAME`에 쓸 이름: ");
+    unsigned printed = 0;
+    for (uint32_t i = 0; lesson_option(flow_text(model), i, &option); i++)
+        if (option.name)
+            printf("%s%s (%" PRIu32 ")", printed++ ? ", " : heading, option.name, i + 1);
+    if (printed)
+        putchar('\n');
+}
+
 /* --- Input ------------------------------------------------------------------------------------ */
 
 static void print_hint(struct model *model)
@@ -203,10 +218,17 @@ static void reveal(struct model *model)
     print_changes(model);
 }
 
+static void choose_and_echo_sources(struct model *model, uint32_t sources)
+{
+    char commands[FIX_STORED_BYTES] = "";
+    choose_sources(model, sources);
+    fix_add_stored_commands(&TEXT(commands), model, "\n" AT_START);
+    printf(AT_START "%s\n", commands);
+}
+
 /* `numbers` is one option, or several as in "1+3". */
 static void choose_options(struct model *model, const char *numbers)
 {
-    char commands[FIX_STORED_BYTES] = "";
     uint32_t sources = 0;
     for (char *end; *numbers; numbers = end + strspn(end, "+ ")) {
         unsigned long number = strtoul(numbers, &end, 10);
@@ -217,9 +239,30 @@ static void choose_options(struct model *model, const char *numbers)
         }
         sources |= SOURCE_BIT(number - 1);
     }
-    choose_sources(model, sources);
-    fix_add_stored_commands(&TEXT(commands), model, "\n" AT_START);
-    printf(AT_START "%s\n", commands);
+    choose_and_echo_sources(model, sources);
+}
+
+/* `names` is one option, or several as in "aof+more-memory". */
+static void choose_named_options(struct model *model, const char *names)
+{
+    uint32_t sources = 0;
+    names += strspn(names, "+ ");
+    do {
+        char name[LINE_BYTES] = "";
+        size_t length = strcspn(names, "+ ");
+        int option = lesson_find_option_by_name(flow_text(model), names, length);
+        if (option < 0 || (uint32_t)option >= fix_of(model)->table->option_count) {
+            text_add_bytes(&TEXT(name), names, length);
+            printf(tr(model->language, "There is no option named `%s`.\n",
+                      "`%s` 대응책은 없습니다.\n"),
+                   PRINTABLE(name));
+            print_option_names(model);
+            return;
+        }
+        sources |= SOURCE_BIT(option);
+        names += length + strspn(names + length, "+ ");
+    } while (*names);
+    choose_and_echo_sources(model, sources);
 }
 
 bool plain_fix_take_line(struct model *model, const char *line)
@@ -235,6 +278,9 @@ bool plain_fix_take_line(struct model *model, const char *line)
         print_changes(model);
     } else if (ascii_is_digit(line[0]) && !line[strspn(line, "0123456789+ ")]) {
         choose_options(model, line);
+    } else if (strcmp(line, OPTION_WORD) == 0 ||
+               strncmp(line, OPTION_WORD " ", strlen(OPTION_WORD " ")) == 0) {
+        choose_named_options(model, line + strlen(OPTION_WORD));
     } else if (strcmp(line, "v") == 0) {
         reveal(model);
     } else {
@@ -252,6 +298,7 @@ enum plain_way plain_fix(struct model *model)
     plain_heading(model, STEP_VARY);
     plain_blocks(model, STEP_VARY);
     print_real_lines(model);
+    print_option_names(model);
     plain_print_goals(model);
     restart(model);
     for (;;) {

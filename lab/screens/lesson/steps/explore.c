@@ -19,6 +19,7 @@ const struct screen explore_step_screen = {.name = "explore",
                                            .step = explore_select_adjacent_value,
                                            .row_clicked = explore_click_row,
                                            .item_clicked = explore_click_item,
+                                           .seek = explore_seek,
                                            .list_menu = explore_list_menu_items,
                                            .lines = step_plain,
                                            .describe = explore_describe_screen};

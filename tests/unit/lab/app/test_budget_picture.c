@@ -46,12 +46,26 @@ static void a_saturated_pool_has_a_meter(void **unused)
     expect_text("10 of 10");
 }
 
+static void unfinished_handshakes_count_as_sockets_and_not_as_users(void **unused)
+{
+    (void)unused;
+    open_run("budget", browsers,
+             "route message\n    sleep 50ms\n"
+             "set chat route=message stack=webflux external_blocks=yes\n"
+             "set crowd connections=5000 send=1/s timeout=10s");
+    run_until(6000);
+    draw_picture_at_all_sizes();
+    expect_text("5,000 sockets");
+    expect_text("not connected");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(compression_takes_ram_from_the_heap),
         cmocka_unit_test(an_oom_kill_shows_what_filled_the_ram_until_the_restart),
         cmocka_unit_test(a_saturated_pool_has_a_meter),
+        cmocka_unit_test(unfinished_handshakes_count_as_sockets_and_not_as_users),
     };
     return cmocka_run_group_tests(tests, NULL, close_run);
 }

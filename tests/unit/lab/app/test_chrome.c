@@ -6,6 +6,7 @@
 
 static char pressed;
 static uint64_t sought_ns;
+static unsigned seek_count;
 
 static bool record_key(struct model *model, const struct key *key)
 {
@@ -24,6 +25,7 @@ static void record_seek(struct model *model, uint64_t time_ns)
 {
     (void)model;
     sought_ns = time_ns;
+    seek_count++;
 }
 
 static void draw(const struct model *model, struct canvas *canvas)
@@ -162,6 +164,68 @@ static void a_click_on_the_timeline_seeks(void **state)
     close_lab(lab);
 }
 
+static void send_mouse(struct lab *lab, enum key_code code, int row, int column)
+{
+    mouse_or_key(&lab->model, &lab->canvas,
+                 &(struct key){.code = code, .row = row, .column = column});
+}
+
+static struct lab *open_and_press(int row, int column)
+{
+    struct lab *lab = open_page(80, 24);
+    view_render(&lab->model, &lab->canvas);
+    lab->model.redraw = false;
+    seek_count = 0;
+    send_mouse(lab, KEY_CODE_PRESS, row, column);
+    return lab;
+}
+
+static void a_drag_seeks_once_per_frame_and_stops_at_the_ends(void **state)
+{
+    (void)state;
+    struct lab *lab = open_and_press(2, 5);
+    for (int column = 6; column <= 20; column++)
+        send_mouse(lab, KEY_CODE_MOTION, 9, column);
+    assert_true(update_wants_frames(&lab->model));
+    update_time(&lab->model, 0);
+    assert_int_equal(seek_count, 1);
+    assert_int_equal(sought_ns, 20 * SECOND_NS);
+    for (int column = 50; column < 60; column++) {
+        send_mouse(lab, KEY_CODE_MOTION, 0, column);
+        update_time(&lab->model, 0);
+    }
+    assert_int_equal(seek_count, 2);
+    assert_int_equal(sought_ns, 30 * SECOND_NS);
+    send_mouse(lab, KEY_CODE_MOTION, 2, 8);
+    send_mouse(lab, KEY_CODE_DRAG, 2, 5);
+    assert_int_equal(sought_ns, 8 * SECOND_NS);
+    assert_hides(lab, "hold Shift");
+    close_lab(lab);
+}
+
+static void a_drag_elsewhere_only_shows_the_hint(void **state)
+{
+    (void)state;
+    struct lab *lab = open_and_press(0, 5);
+    send_mouse(lab, KEY_CODE_MOTION, 2, 20);
+    assert_false(lab->model.redraw);
+    send_mouse(lab, KEY_CODE_DRAG, 0, 5);
+    assert_int_equal(seek_count, 0);
+    assert_shows(lab, "hold Shift");
+    close_lab(lab);
+}
+
+static void a_drag_does_not_seek_under_an_overlay(void **state)
+{
+    (void)state;
+    struct lab *lab = open_and_press(2, 5);
+    type(lab, "?");
+    send_mouse(lab, KEY_CODE_MOTION, 2, 20);
+    send_mouse(lab, KEY_CODE_DRAG, 2, 5);
+    assert_int_equal(seek_count, 0);
+    close_lab(lab);
+}
+
 static void the_prompt_at_home_switches_the_theme(void **state)
 {
     (void)state;
@@ -192,6 +256,9 @@ int main(void)
         cmocka_unit_test(an_error_stands_above_the_prompt_and_the_keys),
         cmocka_unit_test(a_long_answer_is_an_overlay_that_scrolls),
         cmocka_unit_test(a_click_on_the_timeline_seeks),
+        cmocka_unit_test(a_drag_seeks_once_per_frame_and_stops_at_the_ends),
+        cmocka_unit_test(a_drag_elsewhere_only_shows_the_hint),
+        cmocka_unit_test(a_drag_does_not_seek_under_an_overlay),
         cmocka_unit_test(the_prompt_at_home_switches_the_theme),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -22,7 +22,7 @@ static void the_app_stays_on_a_stalled_master_until_it_is_demoted(void **unused)
     run_until(35000);
     draw_picture_at_all_sizes();
     expect_text(WIRE_TO_NEW_MASTER);
-    expect_text("now a replica");
+    expect_text("was the master");
     expect_number("%s orders lost", read_metric("orders.lost"));
 }
 
@@ -44,10 +44,34 @@ static void the_loss_of_a_split_brain_is_not_drawn_as_in_flight(void **unused)
 {
     (void)unused;
     open_run("sentinels", lettuce, "at 12s pause master for 3s\nat 18s destroy redis-1");
-    run_until(20000);
+    run_until(17900);
     draw_picture_at_all_sizes();
     expect_number("%s orders lost", read_metric("orders.lost"));
+    run_until(20000);
+    draw_picture_at_all_sizes();
     assert_text_count(0, "in flight");
+}
+
+static void the_roles_swap_back_in_a_second_failover(void **unused)
+{
+    (void)unused;
+    open_run(
+        "sentinels", lettuce,
+        "set shop lettuce.read-from=upstream\nat 12s destroy redis-1\n"
+        "at 25s power-on redis-1\nat 25s set master replicaof=replica\nat 40s destroy redis-2");
+    run_until(39000);
+    draw_picture_at_all_sizes();
+    expect_text("◀");
+    assert_text_count(0, "old master");
+    run_until(40500);
+    draw_picture_at_all_sizes();
+    expect_text("waiting");
+    expect_text("read-only");
+    run_until(60000);
+    draw_picture_at_all_sizes();
+    expect_text("✓ failover done");
+    expect_text("old master");
+    assert_text_count(0, WIRE_TO_NEW_MASTER);
 }
 
 int main(void)
@@ -56,6 +80,7 @@ int main(void)
         cmocka_unit_test(the_app_stays_on_a_stalled_master_until_it_is_demoted),
         cmocka_unit_test(the_app_leaves_a_dead_host_only_with_read_from),
         cmocka_unit_test(the_loss_of_a_split_brain_is_not_drawn_as_in_flight),
+        cmocka_unit_test(the_roles_swap_back_in_a_second_failover),
     };
     return cmocka_run_group_tests(tests, NULL, close_run);
 }

@@ -124,6 +124,19 @@ static void the_page_cache_survives_a_kill_but_not_a_power_cut(void **unused)
     expect_text("Redis memory");
 }
 
+static void a_kill_does_not_repeat_the_loss_of_a_power_cut(void **unused)
+{
+    static const char *const views[] = {"disk", "page-cache"};
+    (void)unused;
+    for (size_t i = 0; i < sizeof views / sizeof *views; i++) {
+        open_run(views[i], persistence, "set cache appendonly=yes" POWER_CUT "\nat 30s kill cache");
+        run_until(31000);
+        draw_picture_at_all_sizes();
+        assert_true(read_metric("orders.lost") > 0);
+        assert_text_count(0, "lost");
+    }
+}
+
 static void a_destroyed_redis_loses_every_order(void **unused)
 {
     (void)unused;
@@ -331,6 +344,7 @@ int main(void)
         cmocka_unit_test(disk_has_one_scale_for_every_kind_of_persistence),
         cmocka_unit_test(disk_shows_what_a_kill_and_a_clean_restart_keep),
         cmocka_unit_test(the_page_cache_survives_a_kill_but_not_a_power_cut),
+        cmocka_unit_test(a_kill_does_not_repeat_the_loss_of_a_power_cut),
         cmocka_unit_test(a_destroyed_redis_loses_every_order),
         cmocka_unit_test(a_distant_replica_lacks_the_orders_in_flight),
         cmocka_unit_test(sentinels_wait_for_their_timeout_and_then_fail_over),

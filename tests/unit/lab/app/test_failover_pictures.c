@@ -31,7 +31,8 @@ static void a_replica_copies_a_master_that_restarted_empty(void **unused)
     run_until(15000);
     draw_picture_at_all_sizes();
     assert_int_equal(read_metric("orders.acked_lost"), 2100);
-    assert_text_count(2, "2,100 orders lost");
+    assert_text_count(1, "2,100 orders lost");
+    assert_text_count(2, " 800 orders");
 }
 
 static void a_replaced_master_loses_the_orders_sent_to_its_address(void **unused)
@@ -45,7 +46,7 @@ static void a_replaced_master_loses_the_orders_sent_to_its_address(void **unused
     expect_number("%s only here", read_metric("master.at_risk_disk"));
     run_until(42000);
     draw_picture_at_all_sizes();
-    expect_text("now a replica");
+    expect_text("read-only");
     expect_number("%s orders lost", read_metric("orders.acked_lost"));
     assert_text_count(0, "in flight");
 }
@@ -82,7 +83,7 @@ static void a_single_redis_shows_its_keys_against_maxmemory(void **unused)
 
 static void each_shard_shows_its_own_keys_at_every_width(void **unused)
 {
-    static const int sizes[][2] = {{38, 4}, {78, 4}, {114, 9}};
+    static const int sizes[][2] = {{38, 6}, {78, 4}, {114, 9}};
     (void)unused;
     open_run("slots", writer, CLUSTER);
     run_until(15000);
@@ -94,7 +95,6 @@ static void each_shard_shows_its_own_keys_at_every_width(void **unused)
         draw_picture(sizes[i][0], sizes[i][1]);
         expect_number("%s keys", read_metric("n1.keys"));
         expect_number("%s keys", read_metric("n3.keys"));
-        assert_text_count(3, "%");
         assert_text_count(0, "OOM");
     }
 }

@@ -83,10 +83,8 @@ static void a_wrong_argument_names_the_valid_ones(void **state)
     (void)state;
     assert_int_equal(sh("$O explore spof server=two --json 2>&1"), 2);
     assert_output_contains("the settings are servers, balancers, caches");
-    assert_int_equal(sh("$O explore spof 1@1s 1@2s 1@3s 1@4s 1@5s 1@6s 1@7s 1@8s 1@9s "
-                        "--json 2>&1"),
-                     2);
-    assert_output_contains("at most 8");
+    assert_int_equal(sh("$O explore spof $(seq -f 1@%%gs 25) --json 2>&1"), 2);
+    assert_output_contains("at most 24");
     assert_int_equal(sh("$O explore keep-alive --json > /dev/full 2>&1"), 2);
 }
 

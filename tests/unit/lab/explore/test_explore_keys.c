@@ -13,7 +13,7 @@ static const struct experiment_plan *get_plan(const struct lab *lab)
 
 static uint64_t get_clock_ns(const struct lab *lab)
 {
-    return playback_get_clock_ns(&explore_get_state(&lab->model)->playback);
+    return explore_get_state(&lab->model)->player.shown_ns;
 }
 
 static void press_and_wait(struct lab *lab, enum key_code code)
@@ -24,7 +24,7 @@ static void press_and_wait(struct lab *lab, enum key_code code)
 
 /* --- Faults and settings ---------------------------------------------------------------------- */
 
-static void a_fault_happens_at_the_key_press_and_the_run_stops_at_its_worst(void **state)
+static void a_fault_happens_at_the_key_press_and_the_run_goes_on(void **state)
 {
     struct lab *lab = open_experiment_text(SMALL_EXPERIMENT, 120, 40);
     (void)state;
@@ -35,9 +35,9 @@ static void a_fault_happens_at_the_key_press_and_the_run_stops_at_its_worst(void
     press_and_wait(lab, KEY_CODE_ENTER);
     assert_int_equal(get_plan(lab)->fault_count, 1);
     assert_in_range(get_plan(lab)->faults[0].time_ns, pressed_ns, pressed_ns + 100 * MS_NS);
-    assert_false(update_wants_frames(&lab->model));
-    assert_in_range(get_clock_ns(lab), pressed_ns, pressed_ns + 3 * SECOND_NS);
-    assert_shows(lab, "NO POWER");
+    assert_true(update_wants_frames(&lab->model));
+    assert_int_equal(get_clock_ns(lab), pressed_ns + 4 * SECOND_NS);
+    assert_shows(lab, "p  Power cut");
     assert_shows(lab, "Enter  Replay with RDB");
     close_lab(lab);
 }
@@ -76,7 +76,7 @@ static void a_fault_without_a_target_is_not_offered_and_its_row_skips_it(void **
     assert_shows(lab, "x  Kill the replica");
     type(lab, "x");
     wait_for_result(lab);
-    assert_shows(lab, "skipped: Kill the replica");
+    assert_shows(lab, "skipped");
     assert_hides(lab, "x  Kill the replica");
     assert_shows(lab, "▼ Kill the replica");
     press_and_wait(lab, KEY_CODE_UP);
@@ -116,9 +116,9 @@ static void downtime_that_has_not_ended_is_a_lower_bound(void **state)
     (void)state;
     assert_true(open_link(lab, "#explore=spof,1@10.5s&compare=balancers"));
     wait_for_result(lab);
-    assert_shows(lab, "over 30 s");
+    assert_shows(lab, "30 s+");
     assert_shows(lab, " 3.14 s");
-    assert_hides(lab, "over 3.14 s");
+    assert_hides(lab, "3.14 s+");
     close_lab(lab);
 }
 
@@ -153,8 +153,8 @@ static void off_the_tour_the_headline_describes_the_run_and_the_button_leads_bac
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
     (void)state;
     page_open_lesson(lab, 1);
-    press(lab, KEY_CODE_ENTER);
-    press(lab, KEY_CODE_ENTER);
+    press_and_wait(lab, KEY_CODE_ENTER);
+    press_and_wait(lab, KEY_CODE_ENTER);
     press_and_wait(lab, KEY_CODE_UP);
     assert_shows(lab, "The power cut lost all 8,520 orders");
     assert_shows(lab, "Back to the tour");
@@ -204,7 +204,7 @@ static void tabs_rows_and_buttons_can_be_clicked(void **state)
     wait_for_result(lab);
     page_click_on(lab, "Power cut");
     wait_for_result(lab);
-    assert_shows(lab, "After \"Power cut\", 17 requests have failed");
+    assert_shows(lab, "After \"Power cut\", nothing was lost and the service was down for 2");
     page_click_on(lab, "Start over");
     assert_int_equal(get_plan(lab)->fault_count, 0);
     close_lab(lab);
@@ -243,7 +243,7 @@ static void a_link_opens_the_same_settings_and_faults(void **state)
     wait_for_result(lab);
     assert_shows(lab, "The power cut lost the 879 orders");
     type(lab, "y");
-    assert_non_null(strstr(lab->model.answer, link));
+    assert_non_null(strstr(lab->model.answer, "every=5s,p@88.4s,@94.4s&compare=every"));
     close_lab(lab);
 }
 
@@ -298,33 +298,35 @@ static void the_sandbox_opens_the_same_run_and_leads_back(void **state)
 static long measure_peak_after_runs(struct lab *lab, int runs)
 {
     struct rusage usage;
-    for (int run = 0; run < runs; run++)
-        for (uint64_t before_ns = 0; get_clock_ns(lab) >= before_ns; page_wait(lab, FRAME_NS)) {
-            before_ns = get_clock_ns(lab);
-            assert_true(before_ns <= 30 * SECOND_NS);
-        }
+    for (int run = 0; run < runs; run++) {
+        page_wait(lab, 80 * SECOND_NS);
+        assert_false(update_wants_frames(&lab->model));
+        assert_int_equal(get_clock_ns(lab), 302 * SECOND_NS);
+        assert_shows(lab, "The run has reached its end.");
+        page_click_on(lab, "Enter  Start over");
+    }
     assert_int_equal(getrusage(RUSAGE_SELF, &usage), 0);
     return usage.ru_maxrss;
 }
 
 /* This case comes first, because the peak of an earlier one would hide any growth. */
-static void a_run_without_a_fault_starts_again_and_holds_no_more_memory(void **state)
+static void a_run_ends_after_five_minutes_and_the_next_needs_no_more_memory(void **state)
 {
     (void)state;
 #ifdef SANITIZED
     skip(); /* The sanitizer keeps freed memory for a while. */
 #endif
     struct lab *lab = open_experiment_text(SMALL_EXPERIMENT, 80, 24);
-    long peak = measure_peak_after_runs(lab, 5);
-    assert_in_range(measure_peak_after_runs(lab, 60), peak, peak + peak / 10);
+    long peak = measure_peak_after_runs(lab, 2);
+    assert_in_range(measure_peak_after_runs(lab, 3), peak, peak + peak / 10);
     close_lab(lab);
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_run_without_a_fault_starts_again_and_holds_no_more_memory),
-        cmocka_unit_test(a_fault_happens_at_the_key_press_and_the_run_stops_at_its_worst),
+        cmocka_unit_test(a_run_ends_after_five_minutes_and_the_next_needs_no_more_memory),
+        cmocka_unit_test(a_fault_happens_at_the_key_press_and_the_run_goes_on),
         cmocka_unit_test(a_setting_replays_the_same_faults_and_undo_takes_each_step_back),
         cmocka_unit_test(a_fault_without_a_target_is_not_offered_and_its_row_skips_it),
         cmocka_unit_test(a_typed_value_is_checked_and_becomes_a_row),

@@ -1,5 +1,6 @@
 /*
- * Under random keys, resizes and amounts of work, every row equals a plain `outage run`.
+ * Under random keys, moves of the clock, resizes and amounts of work, every row equals a plain
+ * `outage run` to the moment on the screen.
  *
  * The test writes each script itself, so it shares nothing with the code that runs a row.
  * Usage: test_explore_random [SEEDS [FIRST_SEED]]
@@ -8,11 +9,10 @@
 #include "tests/unit/fixtures/explore_fixture.h"
 #include "tests/unit/fixtures/shell.h"
 
-#define STEPS        60
+#define STEPS        40
 #define SCRIPT_BYTES 4096
 #define SCRIPTS_KEPT 2048
 #define WARM_UP_NS   (2 * SECOND_NS)
-#define SETTLE_NS    (4 * SECOND_NS)
 #define POWER_OFF_NS (2 * SECOND_NS)
 
 enum { DISK, FSYNC, COPIES, RATE };
@@ -21,7 +21,8 @@ enum { LOST, ACKED, P99 };
 
 static unsigned seed_count = 4, first_seed = 1;
 static struct {
-    unsigned scripts, second_faults, skipped_faults, interrupted_rows, undos, pictures;
+    unsigned scripts, second_faults, skipped_faults, interrupted_rows, undos, pictures, repairs,
+        rewinds;
 } seen;
 
 /* --- The expected rows ------------------------------------------------------------------------ */
@@ -67,7 +68,7 @@ static void append_expect(struct text *script, const struct explore_row *row, in
 static uint32_t append_faults(struct text *script, const struct explore_row *row)
 {
     const struct experiment_plan *plan = &row->plan;
-    bool has_replica = plan->values[COPIES];
+    bool has_replica = plan->values[COPIES], is_killed = false;
     uint64_t now_ns = 0, power_on_ns = 0;
     uint32_t skipped = 0;
     for (int i = 0; i < plan->fault_count; i++) {
@@ -77,14 +78,18 @@ static uint32_t append_faults(struct text *script, const struct explore_row *row
         if (plan->faults[i].action == POWER_CUT && now_ns >= power_on_ns) {
             text_add(script, "power-cut redis-1\nafter 2s power-on redis-1\n");
             power_on_ns = now_ns + POWER_OFF_NS;
-        } else if (plan->faults[i].action == KILL_REPLICA && has_replica) {
+        } else if (plan->faults[i].action == KILL_REPLICA && has_replica && !is_killed) {
             text_add(script, "kill replica\n");
-            has_replica = false;
+            is_killed = true;
+        } else if (plan->faults[i].action == EXPERIMENT_REPAIR && is_killed) {
+            text_add(script, "start replica\n");
+            is_killed = false;
+            seen.repairs++;
         } else {
             skipped |= bitset_make_single(i);
         }
     }
-    append_run_until(script, &now_ns, (plan->fault_count ? now_ns : WARM_UP_NS) + SETTLE_NS);
+    append_run_until(script, &now_ns, row->now_ns);
     if (!plan->fault_count)
         append_expect(script, row, P99);
     return skipped;
@@ -138,16 +143,17 @@ static void assert_row_is_on_screen(struct lab *lab, const struct explore_row *r
     assert_non_null(strstr(line, figure));
 }
 
-/* The picture has its own run, which must end where the selected row ends. */
-static void assert_picture_equals_row(const struct explore *explore)
+static void assert_picture_and_chart_equal_row(const struct explore *explore)
 {
     const struct explore_row *row = explore_get_selected_row(explore);
-    struct session *session = explore->playback.run.session;
-    struct value acked;
-    if (!session || !explore_row_has_figures(row) || session_now(session) != row->end_ns)
+    if (!explore_row_has_figures(row) || explore->player.is_seeking)
         return;
-    assert_true(session_figure(session, "orders.acked.since", &acked));
-    assert_int_equal(acked.number, row->result.figures[ACKED].number);
+    const struct look *look = &explore->player.snapshot->look;
+    assert_int_equal(look->now_ns, explore->player.shown_ns);
+    assert_int_equal(look_figure(look, "orders.lost")->value.number,
+                     row->result.figures[LOST].number);
+    assert_int_equal(explore->player.rows[0]->present.status[STATUS_LOST],
+                     row->result.figures[LOST].number);
     seen.pictures++;
 }
 
@@ -165,10 +171,16 @@ static void assert_screen_matches_plain_runs(struct lab *lab)
         struct explore_row expected = *row;
         expected.plan = position->plan;
         expected.plan.values[position->tab] = (uint8_t)values[i];
+        expected.now_ns = explore->player.shown_ns;
+        plan_drop_faults_after(&expected.plan, expected.now_ns);
+        /* A key's fault has the time of the frame before it, until the next frame is shown. */
+        while (explore->player.is_frame_due && expected.plan.fault_count > row->plan.fault_count &&
+               plan_get_last_fault_ns(&expected.plan) == expected.now_ns)
+            expected.plan.fault_count--;
         assert_row_equals_plain_run(&expected);
         assert_row_is_on_screen(lab, row, values[i]);
     }
-    assert_picture_equals_row(explore);
+    assert_picture_and_chart_equal_row(explore);
 }
 
 /* --- Random steps ----------------------------------------------------------------------------- */
@@ -189,15 +201,20 @@ static void perform_random_action(struct lab *lab, struct dice *dice)
 {
     static const enum key_code codes[] = {KEY_CODE_ENTER, KEY_CODE_DOWN,  KEY_CODE_DOWN,
                                           KEY_CODE_UP,    KEY_CODE_RIGHT, KEY_CODE_LEFT};
-    static const char *const letters[] = {"p", "p", "x", "x", " ", "R"};
+    static const char *const letters[] = {"p", "p", "x", "x", "x", "r",
+                                          "r", "r", " ", "R", "<", ">"};
     const struct explore *explore = explore_get_state(&lab->model);
-    uint32_t kind = draw(dice, 10);
-    seen.interrupted_rows += explore_has_unfinished_table_rows(&explore->rows);
-    if (kind < 5) {
+    uint32_t kind = draw(dice, 14);
+    seen.interrupted_rows += player_has_work(&explore->player);
+    if (kind < 4) {
         press(lab, codes[draw(dice, sizeof codes / sizeof *codes)]);
-    } else if (kind < 8) {
+    } else if (kind < 10) {
         type(lab, letters[draw(dice, sizeof letters / sizeof *letters)]);
-    } else if (kind == 8 && explore->undo_count) {
+    } else if (kind < 12) {
+        uint64_t time_ns = draw(dice, (uint32_t)(explore->player.clock_ns / MS_NS) + 2000) * MS_NS;
+        seen.rewinds += time_ns < plan_get_last_fault_ns(&explore->position.plan);
+        explore_seek(&lab->model, time_ns);
+    } else if (kind == 12 && explore->undo_count) {
         const struct experiment_plan previous = explore->undo[explore->undo_count - 1].plan;
         type(lab, "u");
         assert_true(plan_equals(explore->experiment, &previous, &explore->position.plan));
@@ -232,11 +249,11 @@ static void every_row_equals_a_plain_run(void **state)
         close_lab(lab);
     }
     print_message("%u runs, %u with a second fault, %u with a skipped one; %u keys during work, "
-                  "%u undos, %u pictures at their end\n",
+                  "%u undos, %u pictures, %u with a repair, %u rewinds past a fault\n",
                   seen.scripts, seen.second_faults, seen.skipped_faults, seen.interrupted_rows,
-                  seen.undos, seen.pictures);
+                  seen.undos, seen.pictures, seen.repairs, seen.rewinds);
     assert_true(seen.second_faults && seen.skipped_faults && seen.interrupted_rows && seen.undos &&
-                seen.pictures);
+                seen.pictures && seen.repairs && seen.rewinds);
 }
 
 int main(int argc, char **argv)

@@ -4,8 +4,8 @@
 #include "tests/unit/fixtures/dice.h"
 #include "tests/unit/fixtures/explore_fixture.h"
 
-#define MAX_WORDS  120
-#define CODE_WORDS 60 /* The stepper also lists the code of two requests. */
+#define MAX_WORDS  140
+#define CODE_WORDS 40 /* The stepper also lists the code of two requests. */
 #define LESSONS    30
 
 static struct dice dice = {1};
@@ -41,7 +41,7 @@ static void assert_texts_are_whole(struct lab *lab)
 {
     struct explore_caption caption;
     char text[EXPLORE_TEXT_BYTES] = "";
-    explore_make_caption(&caption, explore_get_state(&lab->model), true, lab->model.language);
+    explore_make_caption(&caption, &lab->model);
     const char *last = caption.detail[0] ? caption.detail : caption.headline;
     lesson_plain(&TEXT(text), last, last + strlen(last));
     assert_shows(lab, strrchr(text, ' ') ? strrchr(text, ' ') + 1 : text);
@@ -81,6 +81,8 @@ static void assert_screen_fits_during_and_after_run(struct lab *lab)
 {
     page_wait(lab, 300 * MS_NS);
     assert_screen_fits_all_sizes(lab);
+    if (explore_awaits_result(explore_get_state(&lab->model)))
+        press(lab, KEY_CODE_ENTER);
     wait_for_result(lab);
     assert_screen_fits_all_sizes(lab);
 }

@@ -73,14 +73,14 @@ static void a_cell_opens_its_run_and_escape_returns(void **state)
     wait_for_result(lab);
     assert_shows(lab, "Some requests fail.");
     assert_shows(lab, "137");
-    assert_int_equal(playback_get_clock_ns(&get_explore(lab)->playback), 3 * SECOND_NS);
+    assert_int_equal(get_explore(lab)->player.shown_ns, 4 * SECOND_NS);
     press(lab, KEY_CODE_ESCAPE);
     assert_shows(lab, "[ × 137 ]");
     press(lab, KEY_CODE_RIGHT);
     press_and_wait(lab, KEY_CODE_ENTER);
     uint64_t ended_ns = explore_get_selected_row(get_explore(lab))->result.ended_early_ns;
     assert_in_range(ended_ns, MS_NS, 2 * SECOND_NS);
-    assert_int_equal(playback_get_clock_ns(&get_explore(lab)->playback), ended_ns);
+    assert_int_equal(get_explore(lab)->player.shown_ns, ended_ns);
     press(lab, KEY_CODE_ENTER);
     assert_shows(lab, "[ 120 ]");
     type(lab, "[");
@@ -121,7 +121,8 @@ static void the_longest_labels_are_never_cut(void **state)
 static void enter_walks_through_the_scenes_to_the_table(void **state)
 {
     static const char *const buttons[] = {"Enter  Slow down the API", "Enter  Replay with 50",
-                                          "Enter  Try a surge", "Enter  See the trade-offs"};
+                                          "Enter  Replay: Try a surge",
+                                          "Enter  See the trade-offs"};
     struct lab *lab = open_experiment(THREADS_FILE, LANGUAGE_EN, 120, 40);
     (void)state;
     wait_for_result(lab);
@@ -140,7 +141,7 @@ static void a_fault_hits_the_frame_on_the_screen(void **state)
     for (uint64_t frames = 20; frames < 25; frames++) {
         struct lab *lab = open_experiment_text(SMALL_EXPERIMENT, 80, 24);
         page_wait(lab, frames * FRAME_NS);
-        uint64_t shown_ns = playback_get_snapshot(&get_explore(lab)->playback)->look.now_ns;
+        uint64_t shown_ns = get_explore(lab)->player.snapshot->look.now_ns;
         type(lab, "p");
         assert_int_equal(get_explore(lab)->position.plan.faults[0].time_ns, shown_ns);
         close_lab(lab);

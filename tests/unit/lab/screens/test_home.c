@@ -21,7 +21,7 @@ static const struct model *previewed(struct lab *lab)
 
 static const struct look *previewed_look(struct lab *lab)
 {
-    return &explore_get_state(previewed(lab))->playback.frame->look;
+    return &explore_get_state(previewed(lab))->player.snapshot->look;
 }
 
 static int64_t previewed_figure(struct lab *lab, const char *name)

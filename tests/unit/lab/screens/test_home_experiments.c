@@ -88,13 +88,13 @@ static void each_experiment_runs_in_the_card_at_every_size(void **state)
     struct lab *lab = open_lab(LANGUAGE_EN);
     for (int i = EXPERIMENTS; i >= 0; i--) { /* The first round is the first start's card. */
         page_wait(lab, 4 * FRAME_NS);
-        uint64_t clock_ns = playback_get_clock_ns(&get_preview(lab)->playback);
+        uint64_t clock_ns = get_preview(lab)->player.shown_ns;
         page_wait(lab, 4 * FRAME_NS);
         /* The first card runs up to its power cut, which then loses the orders that it shows. */
         if (i == EXPERIMENTS) {
             page_wait(lab, 3 * SECOND_NS);
             assert_shows(lab, "8,520 orders");
-        } else if (playback_get_clock_ns(&get_preview(lab)->playback) <= clock_ns)
+        } else if (get_preview(lab)->player.shown_ns <= clock_ns)
             fail_msg("The card of %s stands still.", names[i % EXPERIMENTS]);
         assert_string_equal(get_preview(lab)->experiment->name, names[i % EXPERIMENTS]);
         assert_null(explore_get_state(&lab->model)->experiment);

@@ -70,10 +70,25 @@ static void named_keys(void **state)
 static void assert_mouse(const char *bytes, enum key_code code, int row, int column)
 {
     struct got got = feed(bytes);
-    assert_int_equal(got.count, 1);
-    assert_int_equal(got.keys[0].code, code);
-    assert_int_equal(got.keys[0].row, row);
-    assert_int_equal(got.keys[0].column, column);
+    assert_true(got.count > 0);
+    const struct key *last = &got.keys[got.count - 1];
+    for (const struct key *key = got.keys; key < last; key++)
+        assert_true(key->code == KEY_CODE_PRESS || key->code == KEY_CODE_MOTION);
+    assert_int_equal(last->code, code);
+    assert_int_equal(last->row, row);
+    assert_int_equal(last->column, column);
+}
+
+static void motion_is_reported_for_each_new_column_while_the_button_is_down(void **state)
+{
+    (void)state;
+    assert_mouse("\033[<0;12;5M\033[<32;13;5M\033[<32;14;9M", KEY_CODE_MOTION, 8, 13);
+    assert_mouse("\033[M 2q\033[M@4q", KEY_CODE_MOTION, 80, 19);
+    assert_mouse("\033[<0;12;5M\033[<32;12;6M", KEY_CODE_PRESS, 4, 11);
+    assert_mouse("\033[<0;12;5M\033[<32;13;5M\033[<0;13;5m\033[<32;20;5M", KEY_CODE_CLICK, 4, 11);
+    struct got without_motion_reports = feed("\033[<0;12;5M\033[<0;30;5m");
+    assert_int_equal(without_motion_reports.keys[1].code, KEY_CODE_MOTION);
+    assert_int_equal(without_motion_reports.keys[1].column, 29);
 }
 
 static void the_mouse_clicks_drags_and_scrolls(void **state)
@@ -87,7 +102,7 @@ static void the_mouse_clicks_drags_and_scrolls(void **state)
     assert_mouse("\033[<65;2;3M", KEY_CODE_WHEEL_DOWN, 2, 1);
     assert_mouse("\033[M 2q\033[M#2q", KEY_CODE_CLICK, 80, 17); /* no `2`, and no `q` */
     assert_mouse("\033[Ma\377!", KEY_CODE_WHEEL_DOWN, 0, 222);
-    assert_int_equal(feed("\033[<0;12;5M").count, 0);
+    assert_mouse("\033[<0;12;5M", KEY_CODE_PRESS, 4, 11);
     assert_int_equal(feed("\033[<0;12;5m").count, 0);
     assert_int_equal(feed("\033[<2;12;5M\033[<2;12;5m\033[<66;1;1M\033[<35;1;1M").count, 0);
     assert_int_equal(feed("\033[<0;0;0M\033[<0;0;0m\033[<M\033[<64;1;1A").count, 0);
@@ -315,6 +330,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(named_keys),
         cmocka_unit_test(the_mouse_clicks_drags_and_scrolls),
+        cmocka_unit_test(motion_is_reported_for_each_new_column_while_the_button_is_down),
         cmocka_unit_test(half_a_report_of_the_mouse_never_becomes_keys),
         cmocka_unit_test(letters_and_control),
         cmocka_unit_test(what_has_no_meaning_gives_nothing),

@@ -77,6 +77,36 @@ static void a_stored_row_never_comes_back_as_another_option(void **state)
     place_remove(&place);
 }
 
+static void a_named_option_outlasts_a_change_of_its_commands(void **state)
+{
+    struct where place = place_make();
+    (void)state;
+    folder_change_both(&skeleton, "set cache appendonly=yes  #",
+                       "set redis-1 cores=2  # Cores\nname cores\n"
+                       "set redis-1 fsync=2ms  # Disk\nname disk\nset cache appendonly=yes  #");
+    struct lab *lab = open_with_progress(&place);
+    skip_to_fix(lab, 0);
+    submit(lab, "1a3");
+    close_with_progress(lab);
+
+    folder_change_both(&skeleton, "cores=2  #", "cores=3  #");
+    lab = open_with_progress(&place);
+    flow_open(&lab->model, 0);
+    assert_row(lab, "Cores", "× ");
+    assert_row(lab, "Options 1 + 3", "✓ ");
+    close_with_progress(lab);
+
+    lab = open_with_progress(&place);
+    flow_open(&lab->model, 0);
+    char *output = play_plain(lab, "option disk+cores\noption core\n9\n");
+    assert_non_null(
+        strstr(output, "no option named `core`.\nNames for `option NAME`: cores (1), disk (2)\n"));
+    assert_non_null(strstr(output, "Changes: set redis-1 cores=3, set redis-1 fsync=2ms\n"));
+    free(output);
+    close_with_progress(lab);
+    place_remove(&place);
+}
+
 /* Both options set `save`, so the one that applies last decides the verdict. */
 static void a_stored_combination_keeps_its_order_when_options_move(void **state)
 {
@@ -232,6 +262,7 @@ int main(void)
         ON_SKELETON(a_stored_combination_keeps_its_order_when_options_move),
         ON_SKELETON(tried_rows_come_back_and_stored_commands_still_add_up),
         ON_SKELETON(a_stored_row_never_comes_back_as_another_option),
+        ON_SKELETON(a_named_option_outlasts_a_change_of_its_commands),
         ON_SKELETON(of_the_rows_of_0_7_0_the_typed_ones_come_back),
         ON_SKELETON(an_own_fix_outlives_the_attempt),
         ON_SKELETON(plain_prints_the_real_lines),

@@ -61,6 +61,7 @@ static void posts_wait_in_a_busy_consumer_up_to_its_prefetch(void **state)
 {
     (void)state;
     open_run("fan-out", feed_world, QUEUE("25"));
+    shown.in_lesson = true;
     run_until(8000);
     draw_picture_at_all_sizes();
     assert_int_equal(shown.stage.looks[0]->fan_out.posts.commands, 30);
@@ -69,6 +70,7 @@ static void posts_wait_in_a_busy_consumer_up_to_its_prefetch(void **state)
     assert_text_count(1, "busy with one post");
 
     open_run("fan-out", feed_world, QUEUE("1"));
+    shown.in_lesson = true;
     run_until(8000);
     draw_picture_at_all_sizes();
     expect_text(" 0 posts waiting");
@@ -79,6 +81,7 @@ static void posts_in_the_broker_do_not_count_for_each_consumer(void **state)
 {
     (void)state;
     open_run("fan-out", feed_world, QUEUE("1") "at 3s rush z 1 within 1ms");
+    shown.in_lesson = true;
     run_until(8000);
     draw_picture_at_all_sizes();
     assert_true(read_metric("mq.ready") > 90);
@@ -94,6 +97,7 @@ static void a_short_picture_keeps_the_busy_consumer(void **state)
              QUEUE("25") "add worker w3 on app-1 from=mq route=job work=0s\n"
                          "add worker w4 on app-1 from=mq route=job work=0s\n"
                          "add worker w5 on app-1 from=mq route=job work=0s");
+    shown.in_lesson = true;
     run_until(8000);
     for (int rows = 4; rows <= 9; rows++) {
         draw_picture(78, rows);

@@ -1,0 +1,65 @@
+/* Reads the settings, the faults and the order that a command or a link names. */
+#include "lab/app/explore/arguments.h"
+
+#include <string.h>
+
+#include "lab/app/explore/explore.h"
+
+bool explore_apply_argument(struct explore_position *position, const struct experiment *experiment,
+                            const char *word, int *control, struct error *error)
+{
+    *control = EXPERIMENT_NONE;
+    if (!experiment_is_stepper(experiment) && word[0] == '@')
+        return plan_parse_moment(experiment, &position->plan, word + 1, error);
+    if (!experiment_is_stepper(experiment))
+        return plan_apply_setting_or_fault(experiment, &position->plan, word, control, error);
+    if (strncmp(word, EXPLORE_ORDER_WORD, strlen(EXPLORE_ORDER_WORD)) == 0)
+        return experiment_parse_execution_order(experiment, word + strlen(EXPLORE_ORDER_WORD),
+                                                position->order, error);
+    if (strchr(word, '@'))
+        return error_set(error, ERROR_RACE_UNSUPPORTED, 0, word);
+    return plan_apply_setting_or_fault(experiment, &position->plan, word, control, error);
+}
+
+bool explore_parse_position(struct explore_position *position, const struct experiment *experiment,
+                            const char *const *words, int count, const char *compared,
+                            struct error *error)
+{
+    uint32_t chosen = 0;
+    *position = (struct explore_position){.plan = experiment->defaults,
+                                          .tab = experiment->control_count ? 0 : EXPERIMENT_NONE,
+                                          .stop = EXPERIMENT_NONE};
+    for (int i = 0, control; i < count; i++) {
+        if (!explore_apply_argument(position, experiment, words[i], &control, error))
+            return false;
+        chosen |= control == EXPERIMENT_NONE ? 0 : bitset_make_single(control);
+    }
+    if (position->plan.moment_ns)
+        plan_drop_faults_after(&position->plan, position->plan.moment_ns);
+    if (compared && (position->tab = plan_parse_control_name(experiment, compared, error)) < 0)
+        return false;
+    /* A setting that is named but would have no effect brings the value that it depends on. */
+    const struct experiment_plan named = position->plan;
+    for (int i = 0; i < experiment->control_count; i++)
+        if (i == position->tab || bitset_contains(chosen, i))
+            plan_adjust_to_meet_filter(experiment, &position->plan, &experiment->controls[i].when);
+    for (int i = 0; i < experiment->control_count; i++)
+        if (bitset_contains(chosen, i))
+            position->plan.values[i] = named.values[i];
+    return position->tab == EXPERIMENT_NONE ||
+           plan_require_control(experiment, &position->plan, position->tab, error);
+}
+
+uint32_t explore_find_implied_settings(const struct experiment *experiment,
+                                       const struct experiment_plan *plan, const char *const *words,
+                                       int count)
+{
+    struct explore_position named = {.plan = experiment->defaults};
+    uint32_t implied = 0;
+    for (int i = 0, control; i < count; i++)
+        explore_apply_argument(&named, experiment, words[i], &control, &(struct error){0});
+    for (int i = 0; i < experiment->control_count; i++)
+        if (plan->values[i] != named.plan.values[i])
+            implied |= bitset_make_single(i);
+    return implied;
+}

@@ -1,0 +1,188 @@
+/* Offers the faults and their repairs: as buttons, as keys, and in the menu of a component. */
+#include "lab/app/explore/explore.h"
+#include "lab/app/view/page.h"
+
+#define BUTTON_GAP 2
+
+/* --- What can happen now ---------------------------------------------------------------------- */
+
+/* A key can come before the frame that shows the previous key's fault. */
+static bool can_add_to_plan(const struct explore *explore, int action)
+{
+    const struct player *player = &explore->player;
+    struct experiment_plan past = explore->position.plan;
+    plan_drop_faults_after(&past, player->clock_ns);
+    for (int i = player->rows[0]->shown.plan.fault_count; i < past.fault_count; i++)
+        if (past.faults[i].action == action)
+            return false;
+    return past.fault_count < EXPERIMENT_FAULTS && !player->rows[0]->run.result.error.id &&
+           (player->is_clip ||
+            (player->clock_ns < experiment_get_run_length_ns(explore->experiment) &&
+             !player_has_ended(player)));
+}
+
+bool explore_is_action_available(const struct explore *explore, int action)
+{
+    const struct player *player = &explore->player;
+    if (!explore->is_live || !player->row_count)
+        return explore_is_action_visible(explore, action);
+    return explore_is_action_visible(explore, action) && can_add_to_plan(explore, action) &&
+           (!player->snapshot || bitset_contains(player->offers.actions, action));
+}
+
+static bool acts_on_component(const struct explore *explore, struct plan_operation operation,
+                              uint32_t component)
+{
+    const struct player *player = &explore->player;
+    return !component ||
+           (!player->stale && player->snapshot == player->rows[0]->recording.snapshot &&
+            experiment_run_targets_component(&player->rows[0]->run, operation, component));
+}
+
+/* Returns the latest repair, or that of one component. It may be NULL. */
+static const struct plan_operation *find_offered_repair(const struct explore *explore,
+                                                        uint32_t component)
+{
+    const struct player_offers *offers = &explore->player.offers;
+    for (int i = EXPERIMENT_REPAIR; i >= 0; i--)
+        if (bitset_contains(offers->repairs, i) &&
+            !bitset_contains(explore->hidden.actions, offers->repair_operations[i].action) &&
+            !explore->player.is_clip && can_add_to_plan(explore, EXPERIMENT_REPAIR) &&
+            acts_on_component(explore, offers->repair_operations[i], component))
+            return &offers->repair_operations[i];
+    return NULL;
+}
+
+/* --- Buttons ---------------------------------------------------------------------------------- */
+
+void explore_append_action_label(struct text *to, const struct explore *explore, int action,
+                                 enum language language)
+{
+    const struct plan_operation operation = {
+        .action = action, .roles = explore->player.offers.action_operations[action].roles};
+    operation_append_label(to, explore->experiment, &explore->position.plan, operation, language);
+}
+
+/* The label lasts until the next call for the same action, which may be EXPERIMENT_REPAIR. */
+static struct ui_button make_action_button(const struct model *model, int action,
+                                           uint32_t component)
+{
+    static const struct state_type type = {
+        sizeof(char[EXPERIMENT_REPAIR + 1][EXPLORE_LABEL_BYTES])};
+    const struct explore *explore = explore_get_state(model);
+    char(*labels)[EXPLORE_LABEL_BYTES] = model_state(model, &type);
+    struct text label = TEXT_CLEARED(labels[action]);
+    if (action == EXPERIMENT_REPAIR)
+        operation_append_label(&label, explore->experiment, &explore->position.plan,
+                               *find_offered_repair(explore, component), model->language);
+    else
+        explore_append_action_label(&label, explore, action, model->language);
+    return (struct ui_button){.key = explore->experiment->actions[action].key,
+                              .label = labels[action]};
+}
+
+/* A component also offers the faults that only other tabs list. */
+static int list_component_actions(const struct explore *explore, uint32_t component,
+                                  int actions[EXPLORE_BUTTONS])
+{
+    int count = 0;
+    if (find_offered_repair(explore, component))
+        actions[count++] = EXPERIMENT_REPAIR;
+    for (int i = 0; i < explore->experiment->action_count; i++)
+        if (experiment_lists_action(explore->experiment, i,
+                                    component ? EXPERIMENT_NONE : explore->position.tab) &&
+            explore_is_action_available(explore, i) &&
+            acts_on_component(explore, explore->player.offers.action_operations[i], component))
+            actions[count++] = i;
+    return count;
+}
+
+bool explore_has_component_menu(const struct explore *explore, uint32_t component)
+{
+    return list_component_actions(explore, component, (int[EXPLORE_BUTTONS]){0}) > 0;
+}
+
+int explore_list_all_buttons(const struct model *model, uint32_t component,
+                             struct ui_button buttons[EXPLORE_BUTTONS])
+{
+    const struct explore *explore = explore_get_state(model);
+    struct explore_step next = explore_get_next_step(explore);
+    int actions[EXPLORE_BUTTONS], total = list_component_actions(explore, component, actions),
+                                  count = 0;
+    if (explore_is_touring(explore) && !component) /* A stop has one button. */
+        return 0;
+    for (int i = 0; i < total; i++)
+        if (component || explore_get_step_action(explore, next) != actions[i])
+            buttons[count++] = make_action_button(model, actions[i], component);
+    if (component || next.kind == EXPLORE_START_OVER)
+        return count;
+    if (explore->position.plan.fault_count || explore_has_ended(explore))
+        buttons[count++] =
+            (struct ui_button){.key = "R", .label = tr(model->language, "Start over", "처음부터")};
+    else if (explore->tour && explore->position.stop == EXPERIMENT_NONE)
+        buttons[count++] = (struct ui_button){
+            .key = "T", .label = tr(model->language, "Take the tour", "둘러보기")};
+    return count;
+}
+
+int explore_list_buttons(const struct model *model, struct ui_button buttons[EXPLORE_BUTTONS])
+{
+    const struct canvas screen = {.rows = model->rows,
+                                  .columns = model->columns,
+                                  .large = model->rows >= CANVAS_LARGE_ROWS &&
+                                           model->columns >= CANVAS_LARGE_COLUMNS};
+    const struct ui_button more = {.key = "M", .label = tr(model->language, "More", "더 보기")};
+    char label[EXPLORE_LABEL_BYTES] = "";
+    int total = explore_is_phone_sized(model) ? 0 : explore_list_all_buttons(model, 0, buttons),
+        count = 0;
+    explore_append_main_button_label(&TEXT(label), explore_get_state(model), model->language);
+    int room = ui_min(page_body(&screen).columns, PAGE_TEXT_COLUMNS) -
+               ui_button_width(&screen, &(struct ui_button){.key = "Enter", .label = label});
+    int more_columns = BUTTON_GAP + ui_button_width(&screen, &more);
+    for (; count < total; count++) {
+        int columns = BUTTON_GAP + ui_button_width(&screen, &buttons[count]);
+        if (columns + (count + 1 < total ? more_columns : 0) > room)
+            break;
+        room -= columns;
+    }
+    if (count < total && room >= more_columns)
+        buttons[count++] = more;
+    return count;
+}
+
+/* --- Keys ------------------------------------------------------------------------------------- */
+
+static bool add_fault_for_key(struct model *model, const struct key *key)
+{
+    const struct explore *explore = explore_get_state(model);
+    const char name[] = {(char)key->letter, 0};
+    const struct plan_operation *repair = find_offered_repair(explore, explore->menu_component);
+    int action = experiment_find_action(explore->experiment, name);
+    if (action != EXPERIMENT_NONE)
+        explore_add_fault(model, action, EXPERIMENT_NONE);
+    else if (repair)
+        explore_add_fault(model, EXPERIMENT_REPAIR, repair->action);
+    return true;
+}
+
+const struct action *explore_list_fault_keys(const struct model *model)
+{
+    static const struct state_type type = {(EXPLORE_BUTTONS + 1) * sizeof(struct action)};
+    const struct explore *explore = explore_get_state(model);
+    struct action *rows = model_state(model, &type), *row = rows;
+    for (int i = 0; i <= EXPERIMENT_REPAIR; i++) {
+        bool is_repair =
+            i == EXPERIMENT_REPAIR && find_offered_repair(explore, explore->menu_component);
+        if (!is_repair &&
+            (i >= explore->experiment->action_count || !explore_is_action_available(explore, i)))
+            continue;
+        const struct ui_button button = make_action_button(model, i, explore->menu_component);
+        *row++ = (struct action){button.key,
+                                 IN_HELP,
+                                 {button.label, button.label},
+                                 .act = add_fault_for_key,
+                                 .group = KEYS_BREAK};
+    }
+    *row = (struct action){0};
+    return rows;
+}

@@ -1,0 +1,344 @@
+/* Chooses the caption: a tour's text, what is happening now, or the latest fault's result. */
+#include "lab/app/view/caption.h"
+
+#include "lab/app/explore/live/charts.h"
+#include "lab/app/explore/stepper/stepper.h"
+#include "lab/app/pictures/picture.h"
+#include "lab/course/experiment/headline.h"
+
+#define RUNNING_CAPTION_COLUMNS 78
+
+/* --- Authored text ---------------------------------------------------------------------------- */
+
+struct caption_source {
+    const struct explore *explore;
+    const struct explore_row *row; /* The selected one. */
+    int tab;                       /* The control whose rows a placeholder may name. */
+    enum language language;
+    bool lacks_figure;
+};
+
+static bool expand_caption_placeholder(void *user, const char *placeholder, struct text *to)
+{
+    struct caption_source *source = user;
+    const struct experiment *experiment = source->explore->experiment;
+    struct experiment_plan plan = source->explore->position.plan;
+    const char *colon = strchr(placeholder, ':');
+    int control = experiment_find_control(experiment, placeholder);
+    if (control != EXPERIMENT_NONE) {
+        explore_append_value_label(to, experiment, &plan, control, plan.values[control],
+                                   source->language);
+        return true;
+    }
+    if (colon) {
+        char name[NAME_BYTES] = "";
+        text_add_bytes(&TEXT(name), placeholder, (size_t)(colon - placeholder));
+        plan.values[source->tab] =
+            (uint8_t)experiment_find_value(&experiment->controls[source->tab], name);
+    }
+    const struct explore_row *row = colon ? explore_find_row(source->explore, &plan) : source->row;
+    int probe = experiment_find_measured_metric(experiment, colon ? colon + 1 : placeholder);
+    source->lacks_figure |= source->row->is_live && !(explore_row_has_figures(row) &&
+                                                      bitset_contains(row->result.known, probe));
+    explore_append_figure(to, experiment, row, probe, source->language);
+    return true;
+}
+
+/* Returns false if the text quotes a figure that the live run does not have yet. */
+static bool fill_caption(struct explore_caption *caption, struct caption_source source,
+                         const struct experiment_text *text)
+{
+    lesson_prose(&TEXT_CLEARED(caption->headline), text->headline.in[source.language],
+                 expand_caption_placeholder, &source);
+    lesson_prose(&TEXT_CLEARED(caption->detail), text->detail.in[source.language],
+                 expand_caption_placeholder, &source);
+    return !source.lacks_figure;
+}
+
+/* --- Generated text --------------------------------------------------------------------------- */
+
+static void append_own_downtime(struct text *to, const struct experiment_result *result,
+                                enum language language)
+{
+    int64_t downtime_ns = (int64_t)(result->damage.downtime_ns - result->baseline.downtime_ns);
+    explore_append_metric_value(to, METRIC_DOWNTIME,
+                                (struct value){.unit = UNIT_DURATION, .number = downtime_ns},
+                                language);
+}
+
+/* The table shows the total, which would seem to contradict the latest outage's own length. */
+static void append_total_downtime(struct text *to, const struct experiment_result *result,
+                                  enum language language)
+{
+    const struct value total = {.unit = UNIT_DURATION,
+                                .number = (int64_t)result->damage.downtime_ns};
+    char downtime[EXPLORE_LABEL_BYTES] = "";
+    if (!result->baseline.downtime_ns)
+        return;
+    explore_append_metric_value(&TEXT(downtime), METRIC_DOWNTIME, total, language);
+    text_printf(to,
+                tr(language, "All outages of this run add up to %s.",
+                   "이전 장애까지 합한 중단 시간은 %s입니다."),
+                downtime);
+}
+
+static void append_service_clause(struct text *to, const struct experiment_result *result,
+                                  enum language language)
+{
+    int64_t failed = result->damage.failed - result->baseline.failed;
+    char downtime[EXPLORE_LABEL_BYTES] = "";
+    append_own_downtime(&TEXT(downtime), result, language);
+    if (result->damage.is_down && result->baseline.is_down)
+        text_printf(to,
+                    tr(language, "the service is still down (%s so far).",
+                       "서비스는 여전히 중단 상태입니다(총 %s)."),
+                    downtime);
+    else if (result->damage.is_down)
+        text_printf(to, tr(language, "the outage has lasted %s.", "서비스가 %s째 중단 상태입니다."),
+                    downtime);
+    else if (result->baseline.is_down)
+        text_printf(to,
+                    tr(language, "the service is back from an outage of %s.",
+                       "%s 동안 중단됐던 서비스가 복구됐습니다."),
+                    downtime);
+    else if (result->damage.downtime_ns > result->baseline.downtime_ns)
+        text_printf(to,
+                    tr(language, "the service was down for %s.", "서비스가 %s 동안 중단됐습니다."),
+                    downtime);
+    else if (failed > 0)
+        TEXT_TEMPLATE(to, tr(language, "{0} request{1} failed.", "요청 {0}건이 실패했습니다."),
+                      GROUPED((uint64_t)failed), failed == 1 ? "" : "s");
+    else
+        text_add(to, tr(language, "no request failed.", "실패한 요청은 없습니다."));
+}
+
+static const char *name_lost_item(const struct trial_snapshot *snapshot, enum language language)
+{
+    if (snapshot && explore_counts_orders(&snapshot->look))
+        return tr(language, "order", "주문");
+    if (snapshot && snapshot->look.status.lost_unit != STATUS_WRITES)
+        return tr(language, "message", "메시지");
+    return tr(language, "write", "쓰기");
+}
+
+static void append_loss_clause(struct text *to, const struct caption_source *source,
+                               bool is_harmful)
+{
+    const struct experiment_result *result = &source->row->result;
+    int64_t lost = result->damage.lost - result->baseline.lost;
+    enum language language = source->language;
+    struct live_chart chart;
+    if (!live_chart_choose(&chart, source->explore, PLOT_LOST) || !chart.counts_loss)
+        return;
+    if (lost > 0)
+        TEXT_TEMPLATE(to, tr(language, "{0} {3}{1}{2} lost and ", "{1} {0}건이 {3}유실됐고, "),
+                      GROUPED((uint64_t)lost),
+                      name_lost_item(source->explore->player.snapshot, language),
+                      lost == 1 ? " was" : "s were",
+                      result->baseline.lost ? tr(language, "more ", "더 ") : "");
+    else if (is_harmful)
+        text_add(to, result->baseline.lost
+                         ? tr(language, "nothing more was lost and ", "추가 유실은 없고, ")
+                         : tr(language, "nothing was lost and ", "유실은 없고, "));
+}
+
+/* Each clause counts from the latest fault, so the sentence is true after any others. */
+static void append_own_cost(struct text *to, const struct caption_source *source, int fault)
+{
+    const struct experiment *experiment = source->explore->experiment;
+    const struct explore_row *row = source->row;
+    char label[EXPLORE_LABEL_BYTES] = "";
+    operation_append_label(&TEXT(label), experiment, &row->plan, row->result.operations[fault],
+                           source->language);
+    text_printf(to, tr(source->language, "After \"%s\", ", "\"%s\" 이후 "), label);
+    append_loss_clause(to, source, experiment->actions[row->plan.faults[fault].action].is_harmful);
+    append_service_clause(to, &row->result, source->language);
+}
+
+static void append_first_figure(struct text *to, const struct caption_source *source)
+{
+    const struct experiment *experiment = source->explore->experiment;
+    const struct explore_row *row = source->row;
+    int tab = source->explore->position.tab, measures[EXPERIMENT_MEASURES];
+    if (tab != EXPERIMENT_NONE) {
+        text_printf(to, "%s: ", experiment->controls[tab].label.in[source->language]);
+        explore_append_value_label(to, experiment, &row->plan, tab, row->plan.values[tab],
+                                   source->language);
+        text_add(to, ". ");
+    }
+    if (explore_list_visible_metrics(source->explore, tab, measures)) {
+        const struct experiment_measure *measure = &experiment->measures[measures[0]];
+        text_printf(to, "%s: ", measure->label.in[source->language]);
+        explore_append_measure(to, experiment, row, measure, source->language);
+        text_add(to, ".");
+    }
+}
+
+/* --- The present ------------------------------------------------------------------------------ */
+
+void explore_make_running_caption(struct explore_caption *caption, const struct model *model)
+{
+    static struct stage stage; /* It is too large for the stack. */
+    const struct explore *explore = explore_get_state(model);
+    const struct live_row *row = explore->player.rows[0];
+    const struct caption_source source = {explore, &row->shown, EXPERIMENT_NONE, model->language,
+                                          false};
+    if (row->shown_outcome.phase && fill_caption(caption, source, &row->shown_outcome.phase->text))
+        return;
+    *caption = (struct explore_caption){0};
+    if (row->shown_outcome.has_recovered && !row->present.is_down) {
+        char downtime[EXPLORE_LABEL_BYTES] = "";
+        append_own_downtime(&TEXT(downtime), &row->shown.result, model->language);
+        text_printf(&TEXT(caption->headline),
+                    tr(model->language, "The service responds again after %s of downtime.",
+                       "%s 동안 중단됐던 서비스가 다시 응답합니다."),
+                    downtime);
+        append_total_downtime(&TEXT(caption->detail), &row->shown.result, model->language);
+    } else if (explore_prepare_stage_from_snapshot(&stage, model)) {
+        const struct system_caption system =
+            caption_of_system(&stage, 0, RUNNING_CAPTION_COLUMNS, false);
+        ui_unstyled(caption->headline, sizeof caption->headline, system.headline);
+        ui_unstyled(caption->detail, sizeof caption->detail, system.detail);
+    }
+}
+
+/* --- The result ------------------------------------------------------------------------------- */
+
+/* A headline was written for the moment at which its fault has settled, so that one stays for as
+ * long as it is true. Only a line with `last=` can replace it later. */
+static const struct experiment_headline *find_result_headline(const struct caption_source *source,
+                                                              bool has_fault)
+{
+    const struct explore *explore = source->explore;
+    const struct explore_row *row = source->row;
+    const struct experiment_headline *present =
+        headline_find(explore->experiment, &row->plan, &row->result, explore->position.tab);
+    if (!explore->player.snapshot || !has_fault ||
+        !explore->player.rows[0]->shown_outcome.is_settled || (present && present->last_actions))
+        return present;
+    const struct live_outcome *outcome = &explore->player.rows[0]->shown_outcome;
+    struct experiment_result settled = row->result;
+    memcpy(settled.conditions, outcome->settled_conditions, sizeof settled.conditions);
+    const struct experiment_headline *headline =
+        headline_find(explore->experiment, &row->plan, &settled, explore->position.tab);
+    for (int i = 0; headline && i < headline->guard.count; i++)
+        if (outcome->lapsed_conditions[headline->guard.conditions[i]] ||
+            !row->result.conditions[headline->guard.conditions[i]])
+            return NULL;
+    return outcome->is_down == row->result.damage.is_down ? headline : NULL;
+}
+
+static bool make_result_caption(struct explore_caption *caption, struct caption_source source)
+{
+    const struct explore_row *row = source.row;
+    int latest = headline_find_latest_fault(&row->plan, &row->result);
+    const struct experiment_headline *headline =
+        find_result_headline(&source, latest != EXPERIMENT_NONE);
+    char keys[EXPERIMENT_FAULTS + 1];
+    headline_list_fault_keys(keys, source.explore->experiment, &row->plan, &row->result);
+    bool has_text = headline && fill_caption(caption, source, &headline->text);
+    if (has_text && strlen(keys) < 2)
+        return true;
+    if (!has_text)
+        *caption = (struct explore_caption){0};
+    if (latest == EXPERIMENT_NONE) {
+        append_first_figure(&TEXT(caption->headline), &source);
+        return !row->is_live;
+    }
+    /* After several faults, an authored line explains and the generated sentence counts. */
+    if (has_text && headline->last_actions) {
+        if (!caption->detail[0])
+            append_own_cost(&TEXT(caption->detail), &source, latest);
+        return true;
+    }
+    const struct explore_caption authored = *caption;
+    text_printf(&TEXT_CLEARED(caption->detail), "%s%s%s", authored.headline,
+                authored.detail[0] ? " " : "", authored.detail);
+    append_own_cost(&TEXT_CLEARED(caption->headline), &source, latest);
+    return true;
+}
+
+static bool has_result_to_state(const struct explore *explore, const struct explore_row *row)
+{
+    const struct player *player = &explore->player;
+    if (!row->is_live && (!row->plan.moment_ns || !player->snapshot))
+        return true;
+    if (headline_find_latest_fault(&row->plan, &row->result) == EXPERIMENT_NONE &&
+        !player->has_outcome)
+        return true;
+    /* A tour's own conclusion follows, so another one would only flash by. */
+    return player->rows[0]->shown_outcome.is_concluded &&
+           !(explore_get_tour_stop(explore) && explore_awaits_result(explore) &&
+             row->plan.fault_count == explore->position.plan.fault_count);
+}
+
+/* --- Tours ------------------------------------------------------------------------------------ */
+
+/* Returns the stop whose text describes the frame, or NULL. */
+static const struct experiment_stop *find_described_stop(const struct explore *explore,
+                                                         const struct explore_row *row)
+{
+    const struct experiment_stop *stop = explore_get_tour_stop(explore);
+    if (!stop || !row->is_live)
+        return stop;
+    /* While the tour plays on to its next fault, the previous stop's words are still true. */
+    if (row->plan.fault_count < stop->plan.fault_count) {
+        if (stop == explore->tour->stops ||
+            !plan_equals(explore->experiment, &row->plan, &stop[-1].plan))
+            return NULL;
+        stop--;
+    }
+    uint64_t moment_ns = stop->moment_ns;
+    if (moment_ns == TIME_NEVER || explore->player.is_clip)
+        moment_ns = row->result.ended_early_ns ? row->result.ended_early_ns
+                                               : plan_get_end_ns(explore->experiment, &stop->plan);
+    return row->now_ns == moment_ns || explore_shows_stop_at_once(explore, stop) ? stop : NULL;
+}
+
+/* Returns NULL if the learner can go on as usual. */
+static const char *describe_end_of_run(const struct explore *explore, enum language language)
+{
+    if (explore_has_ended(explore) && explore->player.limit_ns)
+        return tr(language, "The run ends early, because the simulation needs too much memory.",
+                  "시뮬레이션에 필요한 메모리가 너무 많아 실행을 일찍 끝냅니다.");
+    if (explore_has_ended(explore))
+        return tr(language, "The run has reached its end.", "실행이 끝났습니다.");
+    if (explore_get_selected_row(explore)->plan.fault_count == EXPERIMENT_FAULTS)
+        return tr(language, "This run has no room for another fault.",
+                  "이 실행에는 장애를 더 넣을 수 없습니다.");
+    return NULL;
+}
+
+void explore_make_caption(struct explore_caption *caption, const struct model *model)
+{
+    const struct explore *explore = explore_get_state(model);
+    enum language language = model->language;
+    if (explore->stepper) {
+        stepper_make_caption(caption, explore, language);
+        return;
+    }
+    const struct explore_row *row = explore_get_selected_row(explore);
+    const struct experiment_stop *stop = explore_get_tour_stop(explore);
+    struct caption_source source = {explore, row, stop ? stop->tab : EXPERIMENT_NONE, language,
+                                    false};
+    *caption = (struct explore_caption){0};
+    if (row && row->result.error.id) {
+        text_add(&TEXT(caption->headline),
+                 tr(language, "This run failed.", "실행에 실패했습니다."));
+        experiment_append_error(&TEXT(caption->detail), explore->experiment, &row->result.error,
+                                language);
+    } else if (explore_row_has_figures(row)) {
+        stop = find_described_stop(explore, row);
+        source.tab = stop ? stop->tab : EXPERIMENT_NONE;
+        if (!(stop && fill_caption(caption, source, &stop->text)) &&
+            !(has_result_to_state(explore, row) && make_result_caption(caption, source)))
+            explore_make_running_caption(caption, model);
+        if (describe_end_of_run(explore, language))
+            text_add(&TEXT_CLEARED(caption->detail), describe_end_of_run(explore, language));
+    } else if (stop && !stop->text.quotes_figures && explore_shows_stop_at_once(explore, stop)) {
+        fill_caption(caption, source, &stop->text);
+    } else {
+        caption->is_pending = true;
+        text_add(&TEXT(caption->headline), tr(language, "Starting...", "시작하는 중..."));
+    }
+}

@@ -1,0 +1,177 @@
+/* Decides where the clock starts and pauses when the position changes, and moves it for the keys.
+ */
+#include "lab/app/explore/explore.h"
+#include "lab/app/explore/tradeoffs/view.h"
+#include "lab/app/pictures/picture.h"
+#include "sim/engine/minmax.h"
+
+#define LEAD_IN_SECONDS 1 /* A replay shows the system for this long before its last fault. */
+#define STEADY_SECONDS                                                                             \
+    4 /* A steady system plays for this long before it pauses at its figures.                      \
+       */
+#define SKIP_NS (5 * SECOND_NS)
+
+/* Returns the time that lies this many seconds of playing before another one. */
+static uint64_t subtract_played_seconds(const struct explore *explore, uint64_t time_ns,
+                                        unsigned seconds)
+{
+    return time_ns - min_u64(time_ns, seconds * explore->experiment->speed * MS_NS);
+}
+
+static uint64_t choose_pause_ns(const struct explore *explore)
+{
+    const struct experiment_stop *stop = explore_get_tour_stop(explore);
+    const struct player *player = &explore->player;
+    if (stop && stop->moment_ns != TIME_NEVER && !player->is_clip)
+        return stop->moment_ns;
+    /* Without any fault to trigger, the result would only scroll out of view. */
+    bool is_complete =
+        player->is_clip || (player->has_outcome && !explore->experiment->action_count);
+    return stop || is_complete || tradeoffs_shows_watched_cell(explore) ? PLAYER_PAUSE_WHEN_SETTLED
+                                                                        : TIME_NEVER;
+}
+
+static uint64_t choose_start_ns(const struct explore *explore, uint64_t pause_ns)
+{
+    const struct experiment_plan *plan = &explore->position.plan;
+    const struct experiment_stop *stop = explore_get_tour_stop(explore);
+    uint64_t warm_ns = min_u64(pause_ns, plan_get_warm_up_ns(explore->experiment, plan));
+    if (explore->player.is_clip)
+        return 0;
+    if (plan->fault_count)
+        return subtract_played_seconds(explore, plan_get_last_fault_ns(plan), LEAD_IN_SECONDS);
+    if (pause_ns != PLAYER_PAUSE_WHEN_SETTLED || explore->player.has_outcome ||
+        (stop && !stop->text.quotes_figures))
+        return warm_ns;
+    return max_u64(warm_ns,
+                   subtract_played_seconds(explore, plan_get_end_ns(explore->experiment, plan),
+                                           STEADY_SECONDS));
+}
+
+static void play_to_pause(struct explore *explore, uint64_t pause_ns)
+{
+    const struct experiment_plan *plan = &explore->position.plan;
+    struct player *player = &explore->player;
+    player_play(player, pause_ns);
+    if (plan->fault_count)
+        player_sweep_to(player, plan_get_last_fault_ns(plan));
+    else if (pause_ns < PLAYER_PAUSE_WHEN_SETTLED && !player->has_outcome)
+        player_sweep_to(player, pause_ns);
+}
+
+void explore_restart_clock(struct explore *explore)
+{
+    uint64_t pause_ns = choose_pause_ns(explore);
+    player_seek(&explore->player, choose_start_ns(explore, pause_ns));
+    play_to_pause(explore, pause_ns);
+}
+
+static bool is_clock_past(const struct explore *explore, uint64_t pause_ns)
+{
+    const struct live_row *row = explore->player.rows[0];
+    if (pause_ns != PLAYER_PAUSE_WHEN_SETTLED)
+        return explore->player.clock_ns > pause_ns;
+    uint64_t ended_ns =
+        row->run.next_fault == row->run.plan.fault_count ? row->run.result.ended_early_ns : 0;
+    return explore->player.clock_ns >
+           (ended_ns ? ended_ns : plan_get_end_ns(explore->experiment, &row->run.plan));
+}
+
+/* Returns whether the plan at most adds faults that the clock has not passed. */
+static bool continues_previous_plan(const struct explore *explore,
+                                    const struct experiment_plan *previous)
+{
+    const struct experiment_plan *plan = &explore->position.plan;
+    return plan_has_same_values(explore->experiment, plan, previous) &&
+           plan_starts_with_faults(plan, previous) &&
+           (plan->fault_count == previous->fault_count ||
+            plan->faults[previous->fault_count].time_ns >= explore->player.clock_ns);
+}
+
+void explore_follow_position(struct explore *explore, const struct explore_position *previous,
+                             bool was_clip, bool keeps_clock)
+{
+    const struct experiment_plan *plan = &explore->position.plan;
+    struct player *player = &explore->player;
+    uint64_t pause_ns = choose_pause_ns(explore);
+    bool is_same_run = plan_equals(explore->experiment, plan, &previous->plan);
+    bool has_result = plan->fault_count || player->has_outcome;
+    bool is_at_stop = explore_get_tour_stop(explore) != NULL;
+    if (is_same_run && was_clip == player->is_clip && previous->stop == explore->position.stop)
+        return;
+    if (keeps_clock && !was_clip && !player->is_clip && previous->stop == explore->position.stop) {
+        /* The result of the other row may come later than the one at which the clock has paused. */
+        if (player->has_paused_itself || (player->is_playing && player->pause_ns != TIME_NEVER))
+            player_play(player, has_result || is_at_stop
+                                    ? min_u64(pause_ns, PLAYER_PAUSE_WHEN_SETTLED)
+                                    : TIME_NEVER);
+    } else if (was_clip == player->is_clip && !is_clock_past(explore, pause_ns) &&
+               ((keeps_clock && !was_clip && !plan_has_ending(explore->experiment, plan)) ||
+                continues_previous_plan(explore, &previous->plan))) {
+        play_to_pause(explore, pause_ns);
+    } else {
+        explore_restart_clock(explore);
+    }
+}
+
+/* --- Keys ------------------------------------------------------------------------------------- */
+
+void explore_move_clock(struct explore *explore, uint64_t time_ns)
+{
+    struct player *player = &explore->player;
+    uint64_t pause_ns = choose_pause_ns(explore);
+    player_seek(player, time_ns);
+    player->has_paused_itself = false;
+    player->pause_ns = is_clock_past(explore, pause_ns) ? TIME_NEVER : pause_ns;
+}
+
+/* The clock pauses, so that it stays under the pointer. */
+void explore_seek(struct model *model, uint64_t time_ns)
+{
+    struct explore *explore = explore_get_state(model);
+    if (!explore->player.row_count)
+        return;
+    explore->player.is_playing = false;
+    explore_move_clock(explore, player_round_time(&explore->player, time_ns));
+}
+
+void explore_step_clock(struct model *model, int by)
+{
+    struct explore *explore = explore_get_state(model);
+    uint64_t clock_ns = explore->player.clock_ns;
+    explore_move_clock(explore,
+                       by < 0 ? clock_ns - min_u64(clock_ns, SKIP_NS) : clock_ns + SKIP_NS);
+    explore->player.axis_ns = 0;
+}
+
+void explore_toggle_pause(struct model *model)
+{
+    struct explore *explore = explore_get_state(model);
+    struct player *player = &explore->player;
+    if (player->is_playing)
+        player->is_playing = false;
+    else if (player_has_ended(player) || player->rows[0]->run.result.error.id)
+        explore_restart_clock(explore);
+    else
+        player_play(player, player->pause_ns);
+}
+
+bool explore_shows_stop_at_once(const struct explore *explore, const struct experiment_stop *stop)
+{
+    bool is_introduction =
+        !stop->text.quotes_figures && (stop == explore->tour->stops || explore->player.is_clip);
+    return !stop->plan.fault_count && (!explore->player.has_outcome || is_introduction);
+}
+
+bool explore_awaits_result(const struct explore *explore)
+{
+    const struct experiment_stop *stop = explore_get_tour_stop(explore);
+    /* A second Enter takes the next step, even if the first is still on its way to the result. */
+    if (explore->player.is_skipping)
+        return false;
+    if (stop && stop->moment_ns == explore->player.shown_ns &&
+        explore->player.pause_ns == TIME_NEVER)
+        return false;
+    return explore->is_live && player_awaits_result(&explore->player) &&
+           !(stop && explore_shows_stop_at_once(explore, stop));
+}

@@ -1,0 +1,255 @@
+/* `view: pool` in Explore: a lane for each connection, which shows what its request has held it
+ * for. Several instances get a row of connections each, above the database's limit. */
+#include "lab/app/pictures/chain.h"
+#include "lab/app/pictures/database.h"
+#include "lab/app/pictures/explore/explore.h"
+#include "lab/app/pictures/explore/shapes.h"
+#include "sim/route/route.h"
+
+#define POOL_SQL_SCALE_NS (50 * MS_NS) /* A lane has room for this, and for the API call. */
+
+enum {
+    POOL_MAX_INSTANCES = 8,
+    POOL_MIN_ROWS = 5,
+    POOL_MAX_LANE_ROWS = 5,
+    POOL_MIN_COLUMNS = 38,
+    POOL_BOXED_COLUMNS = 76,
+    POOL_WIDE_COLUMNS = 100
+};
+
+struct pool_lanes {
+    const struct look *look;
+    const struct part *servers[POOL_MAX_INSTANCES], *database;
+    const struct part *api; /* It is NULL unless the first server calls another one. */
+    int server_count, size;
+    uint64_t scale_ns;
+    uint64_t sql_ns; /* The mean time of the route's statements. */
+};
+
+static bool read_pool_lanes(const struct look *look, struct pool_lanes *pool)
+{
+    const struct code_listing *route = &look->code.listings[0];
+    *pool = (struct pool_lanes){
+        .look = look, .database = database_next(look, NULL), .scale_ns = POOL_SQL_SCALE_NS};
+    if (!pool->database || look->code.listing_count != 1 || !route->owner_count ||
+        route->owner_count > POOL_MAX_INSTANCES)
+        return false;
+    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++)
+        if (part->kind == KIND_SERVER && code_runs_in(route, part->id))
+            pool->servers[pool->server_count++] = part;
+    if (!pool->server_count || pool->servers[0] != chain_first(look, KIND_SERVER))
+        return false;
+    pool->size = (int)look_setting(look, pool->servers[0], "maximumPoolSize");
+    pool->api = chain_find_api(look, pool->servers[0]);
+    if (pool->api)
+        pool->scale_ns += look_setting(look, pool->api, "external");
+    /* The time of `begin` is the wait for a connection, so it does not count. */
+    for (const struct code_line *line = route->lines; line < route->lines + route->line_count;
+         line++)
+        if (step_class_of(line->step_type) == STEP_CLASS_SQL && !line->begins)
+            pool->sql_ns += line->view.mean_ns;
+    return pool->size <= LOOK_MAX_CONNECTIONS;
+}
+
+static int64_t count_pool_waiters(const struct look *look, const struct part *server)
+{
+    return look_number(look, server, "queued") + look_number(look, server, "pool_pending");
+}
+
+/* --- One instance ----------------------------------------------------------------------------- */
+
+static void draw_connection_lane(struct canvas *canvas, struct rect lane,
+                                 const struct pool_lanes *pool, int index)
+{
+    const struct look_processes *processes = &pool->look->processes;
+    if (index >= (int)processes->connection_count) {
+        ui_text(canvas, lane.row, lane.column, 0, STYLE_BAD, "×");
+        return;
+    }
+    const struct pool_line_sight *connection = &processes->connections[index];
+    ui_repeat(canvas, lane.row, lane.column, lane.columns, STYLE_LINE, "·");
+    if (connection->state == POOL_LINE_IDLE)
+        return;
+    const bool awaits_api = pool->api && connection->state == POOL_LINE_HELD;
+    const uint64_t held_ns =
+        pool->look->now_ns - connection->since_ns + (awaits_api ? pool->sql_ns : 0);
+    const int held =
+        ui_max(ui_min(1 + awaits_api, lane.columns),
+               shape_scale_amount((int64_t)held_ns, (int64_t)pool->scale_ns, lane.columns));
+    const int sql =
+        awaits_api ? ui_min(held - 1, shape_scale_amount((int64_t)pool->sql_ns,
+                                                         (int64_t)pool->scale_ns, lane.columns))
+                   : held;
+    ui_repeat(canvas, lane.row, lane.column, sql, STYLE_FLOW, "■");
+    ui_repeat(canvas, lane.row, lane.column + sql, held - sql, STYLE_WARN, "━");
+}
+
+static void draw_pool_box(struct stage *stage, struct canvas *canvas, struct rect area,
+                          const struct pool_lanes *pool)
+{
+    const int64_t active = look_number(pool->look, pool->servers[0], "pool_active");
+    const char *count = styled_count(stage, active, active >= pool->size ? STYLE_WARN : STYLE_FLOW);
+    const char *marks = pool->api ? SAY(UI_FLOW("■") " SQL  " UI_WARN("━") " waiting for the API",
+                                        UI_FLOW("■") " SQL  " UI_WARN("━") " API 응답 대기")
+                                  : SAY(UI_FLOW("■") " time in SQL", UI_FLOW("■") " SQL 실행 시간");
+    const struct ui_frame frame = {
+        .title = SAY("connections", "커넥션"),
+        .tag = PRINT("%s of %d in use", "%s / %d 사용 중", count, pool->size),
+        .legend =
+            UI_FIT(area.columns - 6,
+                   PRINT("%s  (0 to %d ms)", "%s  (0~%d ms)", marks, (int)(pool->scale_ns / MS_NS)),
+                   marks)};
+    const struct rect inside = ui_frame(canvas, area, 1, &frame);
+    const int across = (pool->size + inside.rows - 1) / inside.rows;
+    const int pitch = (inside.columns + 1) / across, gap = pitch > 8 ? 2 : 1;
+    for (int i = 0; i < pool->size; i++)
+        draw_connection_lane(canvas,
+                             (struct rect){inside.row + i % inside.rows,
+                                           inside.column + i / inside.rows * pitch, 1,
+                                           ui_max(1, pitch - gap)},
+                             pool, i);
+    ui_parts_add(canvas, area, "pool", pool->servers[0]->name);
+}
+
+static void draw_pool_between_boxes(struct stage *stage, struct canvas *canvas,
+                                    const struct pool_lanes *pool)
+{
+    const bool is_wide = canvas->columns >= POOL_WIDE_COLUMNS;
+    const int rows = ui_min(canvas->rows, POOL_MAX_LANE_ROWS + 2), gap = is_wide ? 5 : 3;
+    const int left = is_wide ? 23 : 19, right = is_wide ? 21 : 14;
+    const struct rect shop = shape_center_area(canvas, 0, left, rows);
+    const struct rect lanes = {shop.row, left + gap, rows,
+                               canvas->columns - left - right - 2 * gap};
+    const struct part *server = pool->servers[0];
+    const struct shape_pile waiters = {count_pool_waiters(pool->look, server), .style = STYLE_WARN};
+    struct ui_box box = shape_make_component_box(stage, server, SAY("shop", "쇼핑몰"));
+    box.lines[0] = shape_format_waiting(stage, waiters.count);
+    shape_draw_pile(canvas, ui_box(canvas, shop, &box), &waiters);
+    struct ui_wire wire = chain_wire(stage, 0, server, true);
+    if (waiters.count && wire.state == WIRE_FLOWING)
+        wire.state = WIRE_WAITING;
+    shape_connect_boxes(canvas, shop.row + rows / 2, shop, lanes, &wire);
+    draw_pool_box(stage, canvas, lanes, pool);
+
+    struct rect callee = {shop.row + (pool->api ? 0 : rows / 2 - 1), canvas->columns - right, 3,
+                          right};
+    box = shape_make_component_box(stage, pool->database, chain_database_name(pool->database));
+    box.lines[0] =
+        stage_print(stage, "CPU " UI_TEXT("%s"), chain_cpu(stage, 0, pool->database, false).value);
+    ui_box(canvas, callee, &box);
+    wire = chain_wire(stage, 0, pool->database, !stage_is_dead(stage, 0, server));
+    shape_connect_boxes(canvas, callee.row + 1, lanes, callee, &wire);
+    if (!pool->api)
+        return;
+    /* The API has no wire, because its calls do not go through the pool. */
+    if (rows < 2 * callee.rows) {
+        shape_draw_component_label(stage, canvas,
+                                   (struct rect){shop.row + rows - 1, callee.column, 1, right},
+                                   pool->api, "API");
+        return;
+    }
+    callee.row = shop.row + rows - callee.rows;
+    box = shape_make_component_box(stage, pool->api, "API");
+    box.lines[0] =
+        stage_amount(stage, STYLE_STRONG, look_number(pool->look, pool->api, "threads_busy"),
+                     "%s calls", "호출 %s건");
+    ui_box(canvas, callee, &box);
+}
+
+static void draw_pool_below_labels(struct stage *stage, struct canvas *canvas,
+                                   const struct pool_lanes *pool)
+{
+    const int left = canvas->columns - ui_width("MySQL NO POWER");
+    const int column = shape_draw_component_label(stage, canvas, (struct rect){0, 0, 1, left},
+                                                  pool->servers[0], SAY("shop", "쇼핑몰"));
+    ui_text(canvas, 0, column, 0, STYLE_MUTED,
+            UI_FIT(left - column - 1,
+                   shape_format_waiting(stage, count_pool_waiters(pool->look, pool->servers[0]))));
+    const int end =
+        shape_draw_component_label(stage, canvas, (struct rect){0, left, 1, canvas->columns - left},
+                                   pool->database, chain_database_name(pool->database));
+    ui_text(canvas, 0, end, 0, STYLE_MUTED,
+            UI_FIT(canvas->columns - end,
+                   stage_print(stage, "CPU %s", chain_cpu(stage, 0, pool->database, false).value)));
+    draw_pool_box(
+        stage, canvas,
+        (struct rect){1, 0, ui_min(canvas->rows - 1, POOL_MAX_LANE_ROWS + 2), canvas->columns},
+        pool);
+}
+
+/* --- Several instances ------------------------------------------------------------------------ */
+
+/* The bar has a cell for each connection if it is wide enough. */
+static void draw_instance_row(struct stage *stage, struct canvas *canvas, struct rect bar,
+                              const struct part *server)
+{
+    const struct look *look = stage->looks[0];
+    const int64_t size = (int64_t)look_setting(look, server, "maximumPoolSize");
+    const int64_t active = look_number(look, server, "pool_active"),
+                  waiters = count_pool_waiters(look, server);
+    const int64_t idle = look_number(look, server, "pool_idle");
+    const int cells = ui_min((int)size, bar.columns), end = bar.column + bar.columns + 1;
+    const bool is_dead = stage_state(stage, 0, server) != NULL;
+    shape_draw_component_label(stage, canvas,
+                               (struct rect){bar.row, 0, 1, is_dead ? canvas->columns : bar.column},
+                               server, server->name);
+    if (is_dead)
+        return;
+    ui_repeat(canvas, bar.row, bar.column, cells, STYLE_BAD, "×");
+    ui_repeat(canvas, bar.row, bar.column, shape_scale_amount(active + idle, size, cells),
+              STYLE_MUTED, "○");
+    ui_repeat(canvas, bar.row, bar.column, shape_scale_amount(active, size, cells), STYLE_FLOW,
+              "■");
+    ui_parts_add(canvas, bar, "pool", server->name);
+    const char *note = waiters ? shape_format_waiting(stage, waiters)
+                               : PRINT("%s idle", "유휴 %s개", stage_count(stage, idle));
+    ui_text(canvas, bar.row, end, 0, STYLE_MUTED, UI_FIT(canvas->columns - end, note));
+}
+
+static void draw_instance_pools(struct stage *stage, struct canvas *canvas,
+                                const struct pool_lanes *pool)
+{
+    const int spare = canvas->rows - pool->server_count - 1, left = ui_width("shop-00 ");
+    struct rect bar = {
+        (spare > 0) + (spare > 2), left, 1,
+        ui_min(LOOK_MAX_CONNECTIONS, canvas->columns - left - ui_width(" 00,000 waiting"))};
+    if (spare > 0)
+        ui_text(canvas, 0, left, 0, STYLE_MUTED,
+                SAY(UI_FLOW("■") " in use  ○ idle  " UI_BAD("×") " not open",
+                    UI_FLOW("■") " 사용 중  ○ 유휴  " UI_BAD("×") " 미연결"));
+    for (int i = 0; i < pool->server_count; i++, bar.row++)
+        draw_instance_row(stage, canvas, bar, pool->servers[i]);
+    bar.row += spare > 1;
+    shape_draw_component_label(stage, canvas, (struct rect){bar.row, 0, 1, canvas->columns},
+                               pool->database, chain_database_name(pool->database));
+    if (stage_state(stage, 0, pool->database))
+        return;
+    const struct ui_meter meter = {
+        .used = look_number(pool->look, pool->database, "connections"),
+        .total = (int64_t)look_setting(pool->look, pool->database, "max_connections")};
+    const int start = ui_max(left, ui_width(chain_database_name(pool->database)) + 1),
+              end = left + bar.columns + 1;
+    const char *count =
+        PRINT("%s of %s", "%s / %s",
+              styled_count(stage, meter.used, ui_utilization_style(meter.used, meter.total)),
+              stage_count(stage, meter.total));
+    ui_meter(canvas, bar.row, start, end - 1 - start, &meter);
+    ui_text(canvas, bar.row, end, 0, STYLE_MUTED,
+            UI_FIT(canvas->columns - end,
+                   stage_print(stage, "%s " UI_CODE("max_connections"), count), count));
+}
+
+bool pool_lanes_draw_connections(struct stage *stage, struct canvas *canvas)
+{
+    struct pool_lanes pool;
+    if (canvas->rows < POOL_MIN_ROWS || canvas->columns < POOL_MIN_COLUMNS ||
+        !read_pool_lanes(stage->looks[0], &pool) || pool.server_count >= canvas->rows)
+        return false;
+    if (pool.server_count > 1)
+        draw_instance_pools(stage, canvas, &pool);
+    else if (canvas->columns >= POOL_BOXED_COLUMNS)
+        draw_pool_between_boxes(stage, canvas, &pool);
+    else
+        draw_pool_below_labels(stage, canvas, &pool);
+    return true;
+}

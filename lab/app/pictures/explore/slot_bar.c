@@ -1,0 +1,136 @@
+/* `view: slots` in Explore: the hash slots as one bar, with the nodes of each range below it. */
+#include "lab/app/pictures/explore/explore.h"
+#include "lab/app/pictures/explore/shapes.h"
+
+enum {
+    MAX_SLOT_RANGES = 6,
+    RANGE_MAX_NODES = 2,
+    RANGE_MIN_COLUMNS = 12,
+    RANGE_BOX_COLUMNS = 24,
+    SLOT_BAR_MIN_ROWS = 4,
+    RANGE_BOX_ROWS = 3
+};
+
+struct slot_range {
+    const struct part *master;
+    const struct part *nodes[RANGE_MAX_NODES]; /* They keep their order through a failover. */
+    int node_count;
+};
+
+/* Returns 0 unless every range has room for its nodes. */
+static int read_slot_ranges(const struct look *look, struct slot_range ranges[MAX_SLOT_RANGES])
+{
+    const struct shard_members *members = &look->tracks.shards;
+    int count = 0;
+    for (const struct part *part = look->parts; part < look->parts + look->part_count; part++) {
+        if (!part->slot_count)
+            continue;
+        if (count == MAX_SLOT_RANGES)
+            return 0;
+        struct slot_range range = {.master = part};
+        for (uint32_t i = 0; i < members->count; i++) {
+            const struct part *node = look_part_id(look, members->list[i].node);
+            if (!node || members->list[i].first_slot != part->first_slot)
+                continue;
+            if (range.node_count == RANGE_MAX_NODES)
+                return 0;
+            range.nodes[range.node_count++] = node;
+        }
+        if (!range.node_count)
+            return 0;
+        int index = count++;
+        for (; index > 0 && ranges[index - 1].master->first_slot > part->first_slot; index--)
+            ranges[index] = ranges[index - 1];
+        ranges[index] = range;
+    }
+    return count;
+}
+
+/* Draws the range's part of the bar, below a row that says what becomes of its requests. */
+static void draw_slot_range_bar(struct stage *stage, struct canvas *canvas, struct rect area,
+                                const struct part *master)
+{
+    const struct look *look = stage->looks[0];
+    const struct part *client = look_user(look);
+    const struct bar_style *style = &bar_failing;
+    const char *failure = NULL;
+    if (stage_state(stage, 0, master)) {
+        failure = SAY("no master", "마스터 없음");
+    } else if (client && stage_is_cut(stage, 0, client, master)) {
+        failure = SAY("unreachable", "연결 불가");
+    } else if (redis_is_cluster_down(look, master)) {
+        failure = "CLUSTERDOWN";
+        style = &bar_waiting;
+    } else if (redis_is_out_of_memory(look, master)) {
+        failure = "OOM";
+        style = &bar_waiting;
+    } else {
+        style = &bar_healthy;
+    }
+    if (failure)
+        ui_center(canvas, area.row, area.column, area.columns, style->flat | STYLE_BOLD,
+                  UI_FIT(area.columns, stage_print(stage, "× %s", failure), failure));
+    else if (client && stage_asks(stage, 0, client))
+        ui_center(canvas, area.row, area.column, area.columns, STYLE_FLOW, "▼  ▼  ▼");
+    const char *slots = stage_print(stage, "%d-%d", master->first_slot,
+                                    master->first_slot + master->slot_count - 1);
+    shape_fill_bar(canvas, area.row + 1, area.column, area.columns, style,
+                   area.columns >= ui_width("slots 00000-00000")
+                       ? PRINT("slots %s", "슬롯 %s", slots)
+                       : slots);
+}
+
+static void draw_slot_range_node(struct stage *stage, struct canvas *canvas, struct rect area,
+                                 const struct slot_range *range, int index)
+{
+    const struct look *look = stage->looks[0];
+    const struct part *node = range->nodes[index];
+    const bool is_master = node == range->master;
+    struct ui_box box = shape_make_component_box(stage, node, node->name);
+    box.tag = SAY("replica", "레플리카");
+    if (is_master && index > 0)
+        box.tag = SAY(UI_GOOD_BOLD("promoted"), UI_GOOD_BOLD("승격됨"));
+    else if (is_master)
+        box.tag = SAY(UI_TEXT("master"), UI_TEXT("마스터"));
+    else if (redis_has_role(look, node, "master")) /* It has not heard of the failover yet. */
+        box.tag = SAY(UI_WARN("replaced"), UI_WARN("대체됨"));
+    const char *keys = box.state ? ""
+                                 : PRINT("%s keys", "키 %s개",
+                                         stage_count(stage, look_number(look, node, "keys")));
+    if (area.rows >= RANGE_BOX_ROWS) {
+        box.meter = (struct ui_meter){
+            .label = stage_print(stage, "%s  RAM", keys),
+            .used = look_number(look, node, "used_memory"),
+            .total = box.state || !is_master ? 0 : (int64_t)look_setting(look, node, "maxmemory")};
+        box.lines[0] = box.meter.total ? NULL : keys;
+        ui_box(canvas, area, &box);
+        return;
+    }
+    const char *name = box.state ? stage_print(stage, UI_BAD_BOLD("%s %s"), node->name, box.state)
+                                 : stage_print(stage, UI_STRONG("%s") " %s", node->name, box.tag);
+    const char *whole = area.rows == 1 ? stage_print(stage, "%s  %s", name, keys) : name;
+    ui_text(canvas, area.row, area.column, 0, STYLE_MUTED,
+            UI_FIT(area.columns, whole, name, node->name));
+    if (area.rows > 1)
+        ui_text(canvas, area.row + 1, area.column, 0, STYLE_MUTED, UI_FIT(area.columns, keys));
+    ui_parts_add(canvas, area, NULL, node->name);
+}
+
+bool slot_bar_draw_cluster(struct stage *stage, struct canvas *canvas)
+{
+    struct slot_range ranges[MAX_SLOT_RANGES];
+    const int count = read_slot_ranges(stage->looks[0], ranges);
+    const int pitch = count ? (canvas->columns + 1) / count : 0;
+    if (pitch <= RANGE_MIN_COLUMNS || canvas->rows < SLOT_BAR_MIN_ROWS)
+        return false;
+    const int node_rows = ui_min((canvas->rows - 2) / RANGE_MAX_NODES,
+                                 pitch > RANGE_BOX_COLUMNS ? RANGE_BOX_ROWS : 2);
+    for (int i = 0; i < count; i++) {
+        struct rect area = {0, i * pitch, node_rows, pitch - 1};
+        draw_slot_range_bar(stage, canvas, area, ranges[i].master);
+        area.row = 2;
+        for (int k = 0; k < ranges[i].node_count; k++, area.row += node_rows)
+            draw_slot_range_node(stage, canvas, area, &ranges[i], k);
+    }
+    return true;
+}

@@ -1,0 +1,156 @@
+/* Lists the commands of an operation, and names it. See operation.h. */
+#include "lab/course/experiment/operation.h"
+
+#include <string.h>
+
+#include "lab/base/words/verb_words.h"
+#include "lab/course/experiment/roles.h"
+#include "sim/engine/ascii.h"
+#include "sim/engine/verb.h"
+
+#define MAX_REVERSED 32
+
+static bool is_reversal(const struct operation_cursor *cursor)
+{
+    return cursor->operation.is_repair &&
+           !cursor->experiment->actions[cursor->operation.action].has_repair_commands;
+}
+
+static bool is_line_of_operation(const struct operation_cursor *cursor,
+                                 const struct experiment_commands *line)
+{
+    const struct experiment_plan *plan = cursor->plan;
+    if (line->action != cursor->operation.action ||
+        line->is_repair != (cursor->operation.is_repair && !is_reversal(cursor)) ||
+        !plan_meets_filter(cursor->experiment, plan, EXPERIMENT_NONE, &line->when))
+        return false;
+    return line->control == EXPERIMENT_NONE ||
+           (plan->values[line->control] == line->value &&
+            plan_has_control(cursor->experiment, plan, line->control));
+}
+
+static void append_expanded_line(struct text *to, const struct operation_cursor *cursor,
+                                 const struct experiment_commands *line)
+{
+    const char *rest = line->source;
+    if (line->control == EXPERIMENT_NONE) {
+        roles_append_commands(to, cursor->experiment, cursor->operation.roles, rest);
+        return;
+    }
+    bool is_typed = cursor->experiment->controls[line->control].values[line->value].is_typed;
+    for (const char *braces; is_typed && (braces = strstr(rest, "{}")); rest = braces + 2) {
+        text_add_bytes(to, rest, (size_t)(braces - rest));
+        text_add_i64(to, cursor->plan->numbers[line->control]);
+    }
+    text_add(to, rest);
+}
+
+static bool read_next_file_line(struct operation_cursor *cursor, struct command *command)
+{
+    while (cursor->next_line < cursor->experiment->command_count) {
+        const struct experiment_commands *line = &cursor->experiment->commands[cursor->next_line++];
+        if (!is_line_of_operation(cursor, line))
+            continue;
+        char expanded[2 * COMMAND_BYTES] = "";
+        struct command whole;
+        append_expanded_line(&TEXT(expanded), cursor, line);
+        language_split(&whole, expanded, line->line, &(struct error){0});
+        command_tail(command, &whole, whole.count ? line->first_word : 0);
+        return true;
+    }
+    return false;
+}
+
+static bool read_next_file_command(struct operation_cursor *cursor, struct command *command)
+{
+    while (!cursor->chain.line || !command_chain_next(&cursor->chain, command)) {
+        if (!read_next_file_line(cursor, &cursor->line))
+            return false;
+        cursor->chain = (struct command_chain){.line = &cursor->line};
+    }
+    cursor->next_command++;
+    return true;
+}
+
+/* The table of verbs names each recovery, for the sandbox too. A fault with `for` ends by itself,
+ * and a dropped table needs a backup that only the author can name. */
+static bool reverse_command(struct command *command)
+{
+    const struct verb *verb = verb_find(command_word(command, 0));
+    char line[2 * COMMAND_BYTES] = "";
+    struct text text = TEXT(line);
+    if (!verb || command_effect(command) != EFFECT_FAULT || verb->target == ACTS_ON_PRIMARY ||
+        !(verb->undone_by || verb->neutral))
+        return false;
+    text_printf(&text, "%s %s", verb->undone_by ? verb->undone_by : verb->name,
+                command_word(command, 1));
+    for (unsigned i = 2; i < command->count; i++) {
+        if (strcmp(command_word(command, i), "for") == 0)
+            return false;
+        if (verb->target == ACTS_ON_LINK)
+            text_printf(&text, " %s", command_word(command, i));
+    }
+    if (!verb->undone_by)
+        text_printf(&text, " %s%s", verb->neutral,
+                    strchr(command_word(command, 2), '%') ? "%" : "");
+    return language_split(command, line, command->line, &(struct error){0});
+}
+
+bool operation_next_command(struct operation_cursor *cursor, struct command *command)
+{
+    if (!is_reversal(cursor))
+        return read_next_file_command(cursor, command);
+    while (cursor->next_command < MAX_REVERSED && read_next_file_command(cursor, command))
+        if (bitset_contains(cursor->operation.reversed, cursor->next_command - 1) &&
+            reverse_command(command))
+            return true;
+    return false;
+}
+
+bool operation_next_line(struct operation_cursor *cursor, struct command *line)
+{
+    return is_reversal(cursor) ? operation_next_command(cursor, line)
+                               : read_next_file_line(cursor, line);
+}
+
+void operation_append_commands(struct text *to, const struct experiment *experiment,
+                               const struct experiment_plan *plan, struct plan_operation operation)
+{
+    struct operation_cursor cursor = {
+        .experiment = experiment, .plan = plan, .operation = operation};
+    for (struct command line; operation_next_line(&cursor, &line);) {
+        language_join(to, &line);
+        text_add(to, "\n");
+    }
+}
+
+static void append_recovery_label(struct text *to, const struct command *command,
+                                  enum language language)
+{
+    const struct verb *verb = verb_find(command_word(command, 0));
+    const char *target = command_word(command, 1), *words = word_verb(language, verb->name);
+    if (verb->neutral)
+        words = tr(language, "repair", "복구");
+    bool names_target = verb->neutral || (verb->flags & VERB_STARTS);
+    if (names_target && language == LANGUAGE_KO)
+        text_printf(to, "%s ", target);
+    text_add_char(to, ascii_upper(words[0]));
+    text_add(to, words + 1);
+    if (names_target && language != LANGUAGE_KO)
+        text_printf(to, " %s", target);
+}
+
+void operation_append_label(struct text *to, const struct experiment *experiment,
+                            const struct experiment_plan *plan, struct plan_operation operation,
+                            enum language language)
+{
+    const struct experiment_action *action = &experiment->actions[operation.action];
+    const struct words *label = operation.is_repair ? &action->repair_label : &action->role_label;
+    struct operation_cursor cursor = {
+        .experiment = experiment, .plan = plan, .operation = operation};
+    struct command first;
+    if (label->in[language])
+        roles_append_label(to, experiment, operation.roles, label, language);
+    else if (operation_next_command(&cursor, &first))
+        append_recovery_label(to, &first, language);
+}

@@ -1,0 +1,36 @@
+/* An operation is an action or a repair as one run carries it out, with its roles resolved. */
+#ifndef LAB_COURSE_EXPERIMENT_OPERATION_H
+#define LAB_COURSE_EXPERIMENT_OPERATION_H
+
+#include "lab/course/experiment/plan.h"
+#include "lab/session/language/chain.h"
+
+struct plan_operation {
+    int action; /* EXPERIMENT_NONE stands for the plan's values. */
+    uint32_t roles;
+    bool is_repair;
+    /* A repair without commands of its own reverses this set of the action's commands. */
+    uint32_t reversed;
+};
+
+/* Set the first three members, and zero the rest. */
+struct operation_cursor {
+    const struct experiment *experiment;
+    const struct experiment_plan *plan;
+    struct plan_operation operation;
+    int next_line, next_command;
+    struct command line;
+    struct command_chain chain;
+};
+
+/* Both return false at the end. The first keeps the commands that `&&` joins together. */
+bool operation_next_line(struct operation_cursor *cursor, struct command *line);
+bool operation_next_command(struct operation_cursor *cursor, struct command *command);
+
+void operation_append_commands(struct text *to, const struct experiment *experiment,
+                               const struct experiment_plan *plan, struct plan_operation operation);
+void operation_append_label(struct text *to, const struct experiment *experiment,
+                            const struct experiment_plan *plan, struct plan_operation operation,
+                            enum language language);
+
+#endif

@@ -1,0 +1,193 @@
+/* Reads the lines that say what the screen shows: columns, charts, pictures and captions. */
+#include <string.h>
+
+#include "lab/course/experiment/loader.h"
+
+/* Reads the `when=` and `tab=` words that come next. */
+static bool read_filter_options(struct experiment_loader *loader, struct experiment_filter *filter)
+{
+    for (const char *words;;) {
+        if ((words = loader_accept_option(loader, "when"))) {
+            if (!loader_parse_when_filter(loader, words, filter))
+                return false;
+        } else if ((words = loader_accept_option(loader, "tab"))) {
+            if (!loader_parse_tab_filter(loader, words, filter))
+                return false;
+        } else {
+            return true;
+        }
+    }
+}
+
+static bool can_filters_overlap(const struct experiment_filter *a,
+                                const struct experiment_filter *b)
+{
+    for (int i = 0; i < EXPERIMENT_CONTROLS; i++)
+        if (a->values[i] && b->values[i] && !(a->values[i] & b->values[i]))
+            return false;
+    return true;
+}
+
+bool loader_read_measure(struct experiment_loader *loader)
+{
+    struct experiment *experiment = loader->experiment;
+    struct experiment_measure measure = {.red = EXPERIMENT_NONE, .blank = EXPERIMENT_NONE};
+    const char *metric;
+    bool before = false;
+    if (!loader_check_list_capacity(loader, experiment->measure_count, EXPERIMENT_MEASURES,
+                                    "measure") ||
+        !loader_read_word(loader, &metric) ||
+        (measure.probe = loader_add_measured_metric(loader, metric)) == EXPERIMENT_NONE ||
+        !loader_read_label(loader, &measure.label))
+        return false;
+    for (unsigned start = 0; start != loader->word;) {
+        start = loader->word;
+        before |= loader_accept_flag(loader, "before");
+        /* No setting has this index, so no tab shows the column, and only JSON has the figure. */
+        if (loader_accept_flag(loader, "unlisted"))
+            measure.when.tabs = bitset_make_single(EXPERIMENT_CONTROLS);
+        if (!read_filter_options(loader, &measure.when) ||
+            !loader_read_measure_options(loader, &measure))
+            return false;
+    }
+    /* A metric has one figure in a row, in sentences and in JSON, so it has one moment. */
+    for (int i = 0; i < experiment->measure_count; i++)
+        if (experiment->measures[i].probe == measure.probe &&
+            experiment->probes[measure.probe].before != before)
+            return loader_fail_with_error(loader, ERROR_LESSON_TWICE, metric, NULL);
+    experiment->probes[measure.probe].before = before;
+    for (int tab = 0; tab < EXPERIMENT_CONTROLS; tab++) {
+        int count = 0;
+        for (int i = 0; i < experiment->measure_count; i++)
+            count += can_filters_overlap(&experiment->measures[i].when, &measure.when) &&
+                     (!experiment->measures[i].when.tabs ||
+                      bitset_contains(experiment->measures[i].when.tabs, tab));
+        if ((!measure.when.tabs || bitset_contains(measure.when.tabs, tab)) &&
+            !loader_check_list_capacity(loader, count, EXPERIMENT_VISIBLE_MEASURES, "measure"))
+            return false;
+    }
+    experiment->measures[experiment->measure_count++] = measure;
+    return loader_expect_end_of_line(loader);
+}
+
+static bool read_plot_metric_and_label(struct experiment_loader *loader,
+                                       struct experiment_plot *plot)
+{
+    const char *metric;
+    uint64_t count;
+    if (!loader_read_word(loader, &metric))
+        return false;
+    plot->probe = loader_add_measured_metric(loader, metric);
+    if (plot->probe == EXPERIMENT_NONE || !loader_read_label(loader, &plot->label))
+        return false;
+    const char *total = loader_accept_option(loader, "of");
+    if (!total)
+        return true;
+    if (value_parse(total, UNIT_COUNT, NULL, &count, &(struct error){0}) && count <= INT64_MAX) {
+        plot->fixed_total = (int64_t)count;
+        return true;
+    }
+    plot->total = loader_add_measured_metric(loader, total);
+    return plot->total != EXPERIMENT_NONE;
+}
+
+static bool read_plot_for_slot(struct experiment_loader *loader, enum plot_slot slot)
+{
+    struct experiment *experiment = loader->experiment;
+    struct experiment_plot plot = {
+        .slot = slot, .probe = EXPERIMENT_NONE, .total = EXPERIMENT_NONE};
+    bool is_omitted = slot != PLOT_STRIP && loader_accept_flag(loader, "none");
+    if (!loader_check_list_capacity(loader, experiment->plot_count, EXPERIMENT_PLOTS, "plot") ||
+        (!is_omitted && !read_plot_metric_and_label(loader, &plot)) ||
+        !read_filter_options(loader, &plot.when))
+        return false;
+    experiment->plots[experiment->plot_count++] = plot;
+    return loader_expect_end_of_line(loader);
+}
+
+bool loader_read_strip(struct experiment_loader *loader)
+{
+    return read_plot_for_slot(loader, PLOT_STRIP);
+}
+
+bool loader_read_plot(struct experiment_loader *loader)
+{
+    static const char *const names[PLOT_CHARTS] = {"lost", "latency", "capacity"};
+    const char *name;
+    if (!loader_read_word(loader, &name))
+        return false;
+    for (enum plot_slot slot = 0; slot < PLOT_CHARTS; slot++)
+        if (strcmp(name, names[slot]) == 0)
+            return read_plot_for_slot(loader, slot);
+    return loader_fail_with_error(loader, ERROR_NOT_A_CHOICE, name, "lost, latency, capacity");
+}
+
+bool loader_read_view(struct experiment_loader *loader)
+{
+    struct experiment *experiment = loader->experiment;
+    const char *name;
+    if (!loader_check_list_capacity(loader, experiment->view_count, EXPERIMENT_VIEWS, "view"))
+        return false;
+    struct experiment_view *view = &experiment->views[experiment->view_count++];
+    return loader_read_word(loader, &name) && loader_parse_view_name(loader, name, &view->name) &&
+           read_filter_options(loader, &view->when) && loader_expect_end_of_line(loader);
+}
+
+static bool read_headline_fault_keys_option(struct experiment_loader *loader,
+                                            struct experiment_headline *headline)
+{
+    const char *keys = loader_accept_option(loader, "after");
+    char key[NAME_BYTES];
+    if (keys && strcmp(keys, "any") == 0) {
+        headline->after_any = true;
+        return true;
+    }
+    if (keys && keys[0] == '+') {
+        headline->after_any = true;
+        keys++;
+    }
+    for (int count = 0; keys && text_list_next(&keys, key, sizeof key); count++) {
+        if (!loader_check_list_capacity(loader, count, EXPERIMENT_FAULTS, "after") ||
+            plan_parse_action_key(loader->experiment, key, &loader->error) == EXPERIMENT_NONE)
+            return loader_fail_at_last_word(loader);
+        headline->after[count] = key[0];
+    }
+    return true;
+}
+
+static bool read_caption_line(struct experiment_loader *loader, struct experiment_headline *line,
+                              bool has_tabs)
+{
+    line->line = loader->command.line;
+    for (unsigned start = 0; start != loader->word;) {
+        start = loader->word;
+        if (!(has_tabs ? read_filter_options(loader, &line->when)
+                       : loader_read_when_options(loader, &line->when)) ||
+            !read_headline_fault_keys_option(loader, line) ||
+            !loader_read_last_actions(loader, "last", &line->last_actions) ||
+            !loader_read_guard(loader, &line->guard))
+            return false;
+        /* Released files have this option, but a caption always describes the present. */
+        const char *moment = loader_accept_option(loader, "moment");
+        if (moment && !loader_parse_moment(loader, moment, &(uint64_t){0}))
+            return false;
+    }
+    return loader_read_headline_and_detail(loader, EXPERIMENT_NONE, &line->text) &&
+           loader_expect_end_of_line(loader);
+}
+
+bool loader_read_headline(struct experiment_loader *loader)
+{
+    struct experiment *experiment = loader->experiment;
+    return loader_check_list_capacity(loader, experiment->headline_count, EXPERIMENT_HEADLINES,
+                                      "headline") &&
+           read_caption_line(loader, &experiment->headlines[experiment->headline_count++], true);
+}
+
+bool loader_read_phase(struct experiment_loader *loader)
+{
+    struct experiment *experiment = loader->experiment;
+    return loader_check_list_capacity(loader, experiment->phase_count, EXPERIMENT_PHASES,
+                                      "phase") &&
+           read_caption_line(loader, &experiment->phases[experiment->phase_count++], false);
+}

@@ -1,0 +1,303 @@
+/* The clock, the charts, the captions, roles and repairs of Explore, in a user's own experiment. */
+#include "tests/unit/fixtures/explore_fixture.h"
+#include "tests/unit/fixtures/shell.h"
+
+#define FAILOVER_EXPERIMENT                                                                        \
+    "machine app-1\nmachine redis-1\nmachine redis-2\n"                                            \
+    "add store a on redis-1 save=\"\" repl-diskless-sync-delay=0\n"                                \
+    "add store b on redis-2 save=\"\" replicaof=a repl-diskless-sync-delay=0\n"                    \
+    "add client orders on app-1 to=a op=set rate=50/s arrival=constant connections=100\n"          \
+    "control setup \"Setup\" default=sentinel\n"                                                   \
+    "value manual \"Manual\"\n"                                                                    \
+    "value sentinel \"Sentinel\" add sentinel s on app-1 watch=a quorum=1\n"                       \
+    "also set s down-after-milliseconds=20000 && set orders via=s\n"                               \
+    "action-role master \"the new master\" if=\"s.master == b\" b on redis-2\n"                    \
+    "action-role master \"the master\" a on redis-1\n"                                             \
+    "action p \"Destroy {master}\" destroy {master.host}\n"                                        \
+    "action l \"More load\" once set orders rate=80/s\n"                                           \
+    "action-repair \"Less load\" set orders rate=50/s\n"                                           \
+    "measure world.downtime \"Downtime\"\n"                                                        \
+    "measure orders.latency_p50 \"Latency\" before\n"                                              \
+    "phase if=\"s.odown == 1\" \"Election.\"\n"                                                    \
+    "phase if=\"a.up == 0\" if=\"s.master == a\" \"Silence.\"\n"                                   \
+    "headline after=p if=\"b.role == master\" \"Replaced after {world.downtime}.\"\n"              \
+    "warm-up 12s\nsettle 30s\nmoment recovery\n"
+
+static struct player *get_player(const struct lab *lab)
+{
+    return &explore_get_state(&lab->model)->player;
+}
+
+static struct lab *open_first_frame(const char *text, int columns, int rows)
+{
+    struct lab *lab = open_experiment_text(text, columns, rows);
+    finish_frame(lab);
+    return lab;
+}
+
+static void type_and_skip(struct lab *lab, const char *key)
+{
+    type(lab, key);
+    finish_frame(lab);
+    page_click_on(lab, "Skip to the result");
+    finish_frame(lab);
+}
+
+static void move_clock_to(struct lab *lab, uint64_t time_ms)
+{
+    explore_seek(&lab->model, time_ms * MS_NS);
+    finish_frame(lab);
+    assert_int_equal(get_player(lab)->shown_ns, time_ms * MS_NS);
+}
+
+/* --- The pace --------------------------------------------------------------------------------- */
+
+static void each_phase_lasts_a_second_and_the_result_comes_within_ten(void **state)
+{
+    struct lab *lab = open_first_frame(FAILOVER_EXPERIMENT, 80, 24);
+    uint64_t silence_ns = 0, election_ns = 0, fast_ns = 0, total_ns = 0;
+    (void)state;
+    for (type(lab, "p"); !shows(lab, "Replaced after"); total_ns += FRAME_NS) {
+        assert_true(total_ns < 10 * SECOND_NS);
+        assert_shows(lab, "Skip to the result");
+        page_wait(lab, FRAME_NS);
+        silence_ns += shows(lab, "Silence.") ? FRAME_NS : 0;
+        election_ns += shows(lab, "Election.") ? FRAME_NS : 0;
+        fast_ns += shows(lab, "x speed") ? FRAME_NS : 0;
+    }
+    assert_true(silence_ns >= SECOND_NS && election_ns >= SECOND_NS && fast_ns > 0);
+    uint64_t result_ns = get_player(lab)->shown_ns;
+    assert_in_range(result_ns, 32 * SECOND_NS, 39 * SECOND_NS);
+    type(lab, "u");
+    finish_frame(lab);
+    type_and_skip(lab, "p");
+    assert_int_equal(get_player(lab)->shown_ns, result_ns);
+    move_clock_to(lab, 200000);
+    assert_shows(lab, "Replaced after");
+    close_lab(lab);
+}
+
+static void a_starved_run_plays_slowly_with_all_its_rows(void **state)
+{
+    struct lab *lab = open_first_frame(SMALL_EXPERIMENT, 80, 24);
+    (void)state;
+    for (int frame = 0; frame < 300; frame++) {
+        update_time(&lab->model, FRAME_NS);
+        if (frame % 5 == 0)
+            update_work(&lab->model);
+        assert_true(player_shows_all_rows(get_player(lab)));
+    }
+    assert_in_range(get_player(lab)->shown_ns, 3 * SECOND_NS, 10 * SECOND_NS);
+    close_lab(lab);
+}
+
+static void a_run_that_outgrows_its_memory_ends_early_and_says_so(void **state)
+{
+    (void)state;
+    for (int jumps = 0; jumps < 2; jumps++) {
+        struct lab *lab = open_first_frame(SMALL_EXPERIMENT, 80, 24);
+        struct player *player = get_player(lab);
+        player->max_bytes = 100000;
+        for (int i = 0; i < player->row_count; i++)
+            player->max_bytes +=
+                region_used(&session_variant(player->rows[i]->run.session, 0)->world->region);
+        if (jumps)
+            explore_seek(&lab->model, 300 * SECOND_NS);
+        page_wait(lab, 80 * SECOND_NS);
+        assert_in_range(player->shown_ns, 3 * SECOND_NS, 250 * SECOND_NS);
+        assert_true(player_shows_all_rows(player));
+        assert_shows(lab, "The run ends early");
+        assert_shows(lab, "Enter  Start over");
+        close_lab(lab);
+    }
+}
+
+/* --- Charts and captions ---------------------------------------------------------------------- */
+
+static void an_outage_is_a_cross_and_nothing_is_drawn_after_the_clock(void **state)
+{
+    struct lab *lab = open_first_frame(FAILOVER_EXPERIMENT, 120, 40);
+    (void)state;
+    assert_hides(lab, "(before)");
+    type_and_skip(lab, "p");
+    assert_shows(lab, "Failover");
+    move_clock_to(lab, 20000);
+    assert_shows(lab, "×××× ");
+    assert_shows(lab, "no response");
+    assert_shows(lab, "0 of 50 a second");
+    assert_shows(lab, "Latency (before)");
+    assert_hides(lab, "Failover");
+    int playhead = page_find(lab, "━●─").column + 1, last = page_find(lab, "● Sentinel").row;
+    for (int row = page_find(lab, "Data lost").row; row <= last; row++) {
+        const char *cell = lab->canvas.cells[row * lab->canvas.columns + playhead + 1].bytes;
+        assert_null(strstr("▁▂▃▅▆▇█×", cell));
+    }
+    press(lab, KEY_CODE_UP);
+    finish_frame(lab);
+    assert_int_equal(get_player(lab)->shown_ns, 20 * SECOND_NS);
+    close_lab(lab);
+}
+
+static void a_second_fault_reports_only_its_own_loss(void **state)
+{
+    struct lab *lab = open_first_frame(SMALL_EXPERIMENT, 120, 40);
+    const struct value *lost = &get_player(lab)->rows[0]->shown.result.figures[0];
+    char words[128] = "";
+    (void)state;
+    type_and_skip(lab, "p");
+    int64_t first = lost->number;
+    type_and_skip(lab, "p");
+    assert_true(first > 0 && lost->number > first + 1);
+    text_printf(&TEXT(words), "After \"Power cut\", %d more orders were lost",
+                (int)(lost->number - first));
+    assert_shows(lab, words);
+    text_printf(&TEXT(words), "%d in total", (int)lost->number);
+    assert_shows(lab, words);
+    close_lab(lab);
+}
+
+static void a_file_names_or_omits_its_charts(void **state)
+{
+    struct lab *lab = open_first_frame(
+        SMALL_EXPERIMENT "plot latency none\nplot capacity cache.keys \"Keys\" of=1000\n", 80, 24);
+    (void)state;
+    assert_shows(lab, "Data lost");
+    assert_hides(lab, "Latency p99");
+    assert_shows(lab, " of 1,000");
+    close_lab(lab);
+    lab = open_first_frame(
+        "machine m\nadd server web on m\nadd client users on m to=web op=http rate=9/s\n"
+        "control c \"C\"\nvalue v \"V\"\nmeasure users.acked \"OK\"\n",
+        80, 24);
+    assert_shows(lab, "Failed requests");
+    assert_hides(lab, "Data lost");
+    close_lab(lab);
+}
+
+/* --- Roles and repairs ------------------------------------------------------------------------ */
+
+static void each_row_resolves_a_role_for_itself(void **state)
+{
+    struct lab *lab = open_first_frame(FAILOVER_EXPERIMENT, 120, 40);
+    (void)state;
+    type_and_skip(lab, "p");
+    assert_shows(lab, "r  Power on redis-1");
+    type_and_skip(lab, "r");
+    assert_hides(lab, "r  Power on");
+    assert_shows(lab, "p  Destroy the new master");
+    type_and_skip(lab, "p");
+    for (int i = 0; i < 2; i++) {
+        const struct experiment_run *run = &get_player(lab)->rows[i]->run;
+        char *script = experiment_make_script(run->experiment, &run->plan, &run->result);
+        const char *repair = strstr(script, "power-on redis-1\n");
+        assert_non_null(repair);
+        assert_non_null(strstr(repair, i == 0 ? "destroy redis-2\n" : "destroy redis-1\n"));
+        free(script);
+    }
+    close_lab(lab);
+}
+
+static void a_component_offers_its_own_fault_or_repair(void **state)
+{
+    struct lab *lab = open_first_frame(FAILOVER_EXPERIMENT, 120, 40);
+    (void)state;
+    page_click_on(lab, "─ a ─");
+    assert_int_equal(lab->model.overlay, OVERLAY_MENU);
+    page_click_on(lab, "p  Destroy the master");
+    type_and_skip(lab, "l");
+    assert_shows(lab, "r  Less load");
+    assert_hides(lab, "l  More load");
+    page_click_on(lab, "─ a ─");
+    page_click_on(lab, "r  Power on redis-1");
+    finish_frame(lab);
+    assert_true(look_part(&get_player(lab)->snapshot->look, "redis-1")->up);
+    type_and_skip(lab, "r");
+    assert_shows(lab, "50 of 50 a second");
+    assert_shows(lab, "l  More load");
+    close_lab(lab);
+}
+
+static void an_action_keeps_the_key_r(void **state)
+{
+    struct lab *lab = open_first_frame(SMALL_EXPERIMENT "action r \"Crash\" kill cache\n", 120, 40);
+    (void)state;
+    type_and_skip(lab, "r");
+    assert_shows(lab, "F  Start cache");
+    type_and_skip(lab, "F");
+    assert_shows(lab, "the service is back");
+    type(lab, "y");
+    assert_non_null(strstr(lab->model.answer, " r@2s rr@6s @10s"));
+    close_lab(lab);
+}
+
+static void a_fault_in_the_past_replaces_the_later_ones_until_it_is_undone(void **state)
+{
+    struct lab *lab = open_first_frame(FAILOVER_EXPERIMENT, 120, 40);
+    const struct experiment_plan *plan = &explore_get_state(&lab->model)->position.plan;
+    (void)state;
+    type_and_skip(lab, "p");
+    type_and_skip(lab, "l");
+    const struct experiment_plan before = *plan;
+    const struct key marker = page_find(lab, "×××");
+    page_click(lab, marker.row, marker.column + 2);
+    finish_frame(lab);
+    uint64_t clicked_ns = get_player(lab)->shown_ns;
+    assert_in_range(clicked_ns, 13 * SECOND_NS, 20 * SECOND_NS);
+    assert_false(update_wants_frames(&lab->model));
+    type(lab, "r");
+    assert_int_equal(plan->fault_count, 2);
+    assert_int_equal(plan->faults[1].time_ns, clicked_ns);
+    type(lab, "u");
+    assert_true(plan_has_same_faults(plan, &before));
+    close_lab(lab);
+}
+
+/* --- Text ------------------------------------------------------------------------------------- */
+
+static void assert_command_prints(const char *path, const char *arguments, const char *const *texts)
+{
+    char line[256] = "", output[8192];
+    const char *rest = output;
+    text_printf(&TEXT(line), "echo r | \"$OUTAGE_PROGRAM\" --lang en explore %s %s", path,
+                arguments);
+    assert_int_equal(shell_run(line, output, sizeof output), 0);
+    for (; rest && *texts; texts++)
+        rest = strstr(rest, *texts);
+    if (!rest)
+        fail_msg("%s is missing:\n%s", texts[-1], output);
+}
+
+static void text_has_the_phases_the_three_figures_and_any_moment(void **state)
+{
+    char path[] = TEMPORARY_PATH;
+    (void)state;
+    write_temporary_file(path, FAILOVER_EXPERIMENT);
+    assert_command_prints(path, "p@12s --plain",
+                          (const char *[]){"12.0 s: Silence.\n", "s: Election.\n", "Replaced after",
+                                           "\nData lost: 0 in total\n",
+                                           "Latency p99: ", "Requests served: 50 of 50",
+                                           "r  Power on redis-1", "[p@12s rp@42s]", NULL});
+    assert_command_prints(path, "p@12s @20s --plain",
+                          (const char *[]){"\nSilence.\n", "no response", NULL});
+    assert_command_prints(path, "p@12s r@30s @20s --compare",
+                          (const char *[]){"Manual", "over 8 s", "Sentinel", "over 8 s", NULL});
+    assert_int_equal(unlink(path), 0);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(each_phase_lasts_a_second_and_the_result_comes_within_ten),
+        cmocka_unit_test(a_starved_run_plays_slowly_with_all_its_rows),
+        cmocka_unit_test(a_run_that_outgrows_its_memory_ends_early_and_says_so),
+        cmocka_unit_test(an_outage_is_a_cross_and_nothing_is_drawn_after_the_clock),
+        cmocka_unit_test(a_second_fault_reports_only_its_own_loss),
+        cmocka_unit_test(a_file_names_or_omits_its_charts),
+        cmocka_unit_test(each_row_resolves_a_role_for_itself),
+        cmocka_unit_test(a_component_offers_its_own_fault_or_repair),
+        cmocka_unit_test(an_action_keeps_the_key_r),
+        cmocka_unit_test(a_fault_in_the_past_replaces_the_later_ones_until_it_is_undone),
+        cmocka_unit_test(text_has_the_phases_the_three_figures_and_any_moment),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
