@@ -138,6 +138,16 @@ export class Tab {
     await this.press('R', /■ 0\.0/);
   }
 
+  /** Playwright keeps every tab visible, so this imitates the browser. It returns when the lab has drawn its response. */
+  setVisibility(value) {
+    return this.page.evaluate(async value => {
+      const {onState} = await import('./main/state.js');
+      Object.defineProperty(document, 'visibilityState', {value, configurable: true});
+      document.dispatchEvent(new Event('visibilitychange'));
+      await new Promise(drawn => onState(drawn));
+    }, value);
+  }
+
   /** Types a line at the lab's prompt. */
   async command(line) {
     await this.press(':');

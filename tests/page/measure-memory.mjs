@@ -1,11 +1,13 @@
 // node --wasm-max-mem-pages=4096 tests/page/measure-memory.mjs PAGE-FOLDER [LESSON...]
-// Plays every lesson to its end and completes every trade-off table in the page's program, and prints the memory of each.
+// Plays every lesson and core experiment to its end, completes their trade-off tables, and prints the page's memory for each.
+// The word `live` in place of the lessons plays only the experiments.
 // The flag caps the memory at 256 MiB. It is a benchmark, because it takes minutes.
 import assert from 'node:assert/strict';
 import {compile, Program} from '../../page/site/program.js';
 
 const LESSONS = 30, MAX_KEYS = 200, FIX_OPTIONS = '12345678';
 const TABLES = ['persistence', 'replication', 'keep-alive', 'websocket', 'spof'];
+const LIVE_RUNS = ['persistence,p@42.6s', 'replication,p@20.5s', 'keep-alive,traffic=steady,l@10s', 'websocket,x@10s', 'spof,2@10.5s'];
 const [folder, ...chosen] = process.argv.slice(2);
 const program = await Program.load(folder, await compile(folder));
 const failures = [];
@@ -34,6 +36,19 @@ function completeTable(screen) {
   assert.ok(screen.state.experiment.tradeoffs, 'The table is incomplete.');
 }
 
+/** A link pauses at its result, so Space lets the run go on. */
+function playToEnd(screen) {
+  const playUntilPaused = () => {
+    do screen.playFor(5000);
+    while (screen.state.isRunning || screen.state.experiment.isComputing);
+  };
+  playUntilPaused();
+  screen.type(' ');
+  playUntilPaused();
+  assert.equal(screen.state.experiment.button, 'Start over');
+  assert.ok(!screen.output.includes('ends early'), 'The run was shortened.');
+}
+
 async function report(address, play) {
   const screen = await program.openScreen(['--lang', 'en', address], {columns: 120, rows: 40});
   try {
@@ -47,6 +62,8 @@ async function report(address, play) {
 }
 
 await report('#', finishComputing);
-for (const lesson of chosen.length ? chosen : Array.from({length: LESSONS}, (_, index) => index + 1)) await report(`#${lesson}`, playLesson);
+const lessons = chosen.length ? chosen.filter(word => word !== 'live') : Array.from({length: LESSONS}, (_, index) => index + 1);
+for (const lesson of lessons) await report(`#${lesson}`, playLesson);
+for (const run of chosen.length && !chosen.includes('live') ? [] : LIVE_RUNS) await report(`#explore=${run}`, playToEnd);
 for (const name of chosen.length ? [] : TABLES) await report(`#explore=${name}&step=tradeoffs`, completeTable);
 assert.deepEqual(failures, []);

@@ -1,5 +1,6 @@
 // node tests/page/measure.mjs PAGE-FOLDER: the page's size, the time to its first picture, and its CPU.
 // With --network after the folder: the time until a lesson is readable and playable on a slow connection.
+// With --live: the CPU of each core experiment while it runs, and of one that is paused or hidden.
 // With --explore [MINUTES]: how soon Explore answers a changed setting, and its memory after that many minutes.
 import {readdirSync, readFileSync} from 'node:fs';
 import {join, resolve} from 'node:path';
@@ -67,6 +68,27 @@ async function lesson(browser, renderer) {
   await browser.close();
 }
 
+async function measureLiveCpu(browser) {
+  for (const name of ['persistence', 'replication', 'keep-alive,traffic=steady', 'websocket', 'spof']) {
+    const tab = await Tab.open(await browser.newContext(DESKTOP), `${url}#explore=${name}`);
+    await tab.waitForState(({isRunning, experiment}) => isRunning && experiment?.hasPicture);
+    console.log(`${name} runs: ${await cpu(browser)}`);
+    if (name === 'persistence') {
+      await tab.press('Space');
+      console.log(`${name} is paused: ${await cpu(browser)}`);
+      await tab.press('Space');
+      await tab.setVisibility('hidden');
+      console.log(`${name} is hidden: ${await cpu(browser)}`);
+    }
+    await tab.page.context().close();
+  }
+  await browser.close();
+}
+
+if (process.argv[3] === '--live') {
+  await measureLiveCpu(await launch());
+  process.exit();
+}
 const all = ['', 'main'].flatMap(below => readdirSync(join(folder, below)).map(name => join(below, name)))
   .filter(name => /\.(html|css|js|xz|data|svg|woff2)$/.test(name));
 console.log(`before the first picture: ${kilobytes(all.filter(name => !/webgl|woff2/.test(name)))}; in all: ${kilobytes(all)}`);

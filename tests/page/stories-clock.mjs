@@ -20,16 +20,6 @@ async function openTimeline(tab) {
   return seconds => ({x: left + (column + 0.5 + (columns - 1) * seconds / 10) * width, y: top + (row + 0.5) * height});
 }
 
-/** Playwright keeps every tab visible, so this imitates the browser. It returns when the lab has drawn its response. */
-function setVisibility(tab, value) {
-  return tab.page.evaluate(async value => {
-    const {onState} = await import('./main/state.js');
-    Object.defineProperty(document, 'visibilityState', {value, configurable: true});
-    document.dispatchEvent(new Event('visibilitychange'));
-    await new Promise(drawn => onState(drawn));
-  }, value);
-}
-
 /** Runs in the page. It replaces the page's clock, so that `play` can report minutes of frames at once. */
 async function installFramePlayer() {
   const {setState, state} = await import('./main/state.js');
@@ -85,19 +75,19 @@ export default {
   async 'clock: a hidden tab stops, and continues when it is visible'({open}) {
     const tab = await open('#one-redis');
     await reaches(tab, seconds => seconds > 0);
-    await setVisibility(tab, 'hidden');
+    await tab.setVisibility('hidden');
     const stopped = await readSeconds(tab);
     // A second tab provides the time that passes meanwhile.
     await reaches(await open('#one-redis'), seconds => seconds >= 1);
     assert.equal(await readSeconds(tab), stopped);
-    await setVisibility(tab, 'visible');
+    await tab.setVisibility('visible');
     await reaches(tab, seconds => seconds > stopped);
   },
 
   async 'clock: changing figures flood neither the screen reader nor the history'({open}) {
     const tab = await open('#list=sandbox');
     await tab.page.locator('#reader p').first().waitFor({state: 'attached'});
-    await setVisibility(tab, 'hidden'); // The lab's own frames would mix with the imitated ones.
+    await tab.setVisibility('hidden'); // The lab's own frames would mix with the imitated ones.
     await tab.page.evaluate(installFramePlayer);
     const play = options => tab.page.evaluate(options => globalThis.play(options), options);
     const minute = await play({words: 'Healthy', seconds: 60});

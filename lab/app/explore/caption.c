@@ -99,7 +99,7 @@ static void append_service_clause(struct text *to, const struct experiment_resul
     else if (result->baseline.is_down)
         text_printf(to,
                     tr(language, "the service is back from an outage of %s.",
-                       "%s 동안 중단됐던 서비스가 복구됐습니다."),
+                       "서비스가 복구됐습니다(중단 시간 %s)."),
                     downtime);
     else if (result->damage.downtime_ns > result->baseline.downtime_ns)
         text_printf(to,

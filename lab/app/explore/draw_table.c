@@ -224,12 +224,14 @@ static void draw_row_strip(const struct table_view *view, struct canvas *canvas,
                            const struct table_line *line)
 {
     const struct explore_columns *columns = view->columns;
-    const char *skipped = tr(view->language, "skipped", "건너뜀");
+    const char *skipped = tr(view->language, "skipped", "미적용");
     int count =
         (canvas->phone ? columns->end
                        : ui_min(columns->end, view->label_end + get_column_gap(canvas) - 1)) -
         columns->scale;
-    int fault = find_latest_skipped_fault(line->row);
+    /* The timeline already says which faults the selected row has skipped. */
+    int fault = line == &view->lines[view->selected] ? EXPERIMENT_NONE
+                                                     : find_latest_skipped_fault(line->row);
     struct ui_series series = line->strip.series;
     series.max = view->max;
     series.count = ui_min(series.count, count);
@@ -307,7 +309,7 @@ static void draw_value_row(const struct table_view *view, struct canvas *canvas,
         ui_text_ellipsis(canvas, screen_row, columns->scale, view->label_end, STYLE_WARN, skipped);
     else if (find_latest_skipped_fault(line->row) != EXPERIMENT_NONE)
         ui_text(canvas, screen_row, column + 1, 0, STYLE_WARN,
-                UI_FIT(view->label_end - column, tr(view->language, "skipped", "건너뜀"), "!"));
+                UI_FIT(view->label_end - column, tr(view->language, "skipped", "미적용"), "!"));
     /* A single bar would always be full. */
     else if (has_scale && view->label_end >= columns->end - 1 && view->result_count > 1)
         draw_row_bar(view, canvas, screen_row, line->row);

@@ -28,23 +28,43 @@ static bool add_timeline_marker(struct timeline_markers *markers, int column, en
     return true;
 }
 
+/* A fault that the selected row has skipped is marked too, because other rows may have taken it. */
 static void add_fault_markers(struct timeline_markers *markers, const struct explore *explore,
                               const struct live_axis *axis, enum language language)
 {
     const struct explore_row *row = &explore->player.rows[0]->shown;
-    const struct experiment_action *actions = explore->experiment->actions;
     for (int i = row->plan.fault_count; i-- > 0;) {
         const struct experiment_fault *fault = &row->plan.faults[i];
         char label[EXPLORE_LABEL_BYTES] = "";
-        if (bitset_contains(row->result.skipped, i))
+        if (fault->action == EXPERIMENT_REPAIR)
             continue;
+        enum style style =
+            explore->experiment->actions[fault->action].is_harmful ? STYLE_BAD : STYLE_YOU;
         operation_append_label(&TEXT(label), explore->experiment, &row->plan,
                                row->result.operations[i], language);
-        if (add_timeline_marker(markers, live_axis_find_column(axis, fault->time_ns),
-                                actions[fault->action].is_harmful ? STYLE_BAD : STYLE_YOU, label) &&
-            fault->action == EXPERIMENT_REPAIR)
-            markers->items[markers->count - 1].short_label =
-                actions[EXPERIMENT_REPAIR].label.in[language];
+        if (bitset_contains(row->result.skipped, i)) {
+            text_add(&TEXT(label), tr(language, " (skipped)", "(미적용)"));
+            style = STYLE_MUTED;
+        }
+        add_timeline_marker(markers, live_axis_find_column(axis, fault->time_ns), style, label);
+    }
+}
+
+/* A repair has only a short label, so that it gives way to the label of a fault. */
+static void add_repair_markers(struct timeline_markers *markers, const struct explore *explore,
+                               const struct live_axis *axis, enum language language)
+{
+    const struct explore_row *row = &explore->player.rows[0]->shown;
+    const char *label = explore->experiment->actions[EXPERIMENT_REPAIR].label.in[language];
+    for (int i = row->plan.fault_count; i-- > 0;) {
+        const struct experiment_fault *fault = &row->plan.faults[i];
+        int column = live_axis_find_column(axis, fault->time_ns);
+        if (fault->action != EXPERIMENT_REPAIR || bitset_contains(row->result.skipped, i) ||
+            !add_timeline_marker(markers, column, STYLE_GOOD, label))
+            continue;
+        struct ui_marker *marker = &markers->items[markers->count - 1];
+        marker->short_label = marker->label;
+        marker->label = NULL;
     }
 }
 
@@ -139,6 +159,7 @@ void explore_draw_timeline(const struct model *model, struct canvas *canvas, str
                                    .track_columns = axis->count};
     if (player_shows_row(player, player->rows[0])) {
         add_fault_markers(&markers, explore, axis, model->language);
+        add_repair_markers(&markers, explore, axis, model->language);
         int faults = markers.count;
         add_event_markers(&markers, explore, axis, model->language);
         timeline.event_count = markers.count;

@@ -88,7 +88,7 @@ void explore_append_skipped_faults(struct text *to, const struct experiment *exp
         int action = row->plan.faults[i].action;
         if (!bitset_contains(row->result.skipped, i) || bitset_contains(named, action))
             continue;
-        text_printf(to, "%s%s", named ? ", " : tr(language, "skipped: ", "건너뜀: "),
+        text_printf(to, "%s%s", named ? ", " : tr(language, "skipped: ", "미적용: "),
                     experiment->actions[action].label.in[language]);
         named |= bitset_make_single(action);
     }

@@ -5,6 +5,7 @@
 #include "lab/app/history/request_log.h"
 #include "lab/app/pictures/endpoints.h"
 #include "lab/tui/ui/chart.h"
+#include "sim/engine/minmax.h"
 
 #define WINDOW_MAX_BAR_ROWS 3
 #define WINDOW_MIN_ROWS     5  /* Two rows of labels, two of bars, and the axis. */
@@ -297,14 +298,28 @@ static bool window_counts_each(const struct window_plot *plot)
     return counts_each;
 }
 
+/* Leaves out a client that is not plotted, so that the windows add up to the table's totals. */
+static struct logged_client window_read_counts(const struct request_log *log, int index)
+{
+    struct logged_client window = {0};
+    memcpy(window.counts, log->windows[index], sizeof window.counts);
+    for (int i = 0; i < log->client_count; i++) {
+        const struct logged_client *client = &log->clients[i];
+        bool is_inside = (index == 0 || client->first_ns >= log->expiries_ns[index - 1]) &&
+                         (index == log->expiry_count || client->first_ns < log->expiries_ns[index]);
+        for (int result = 0; is_inside && !is_plotted(client) && result < REQUEST_RESULTS; result++)
+            window.counts[result] -= min_u32(window.counts[result], client->counts[result]);
+    }
+    return window;
+}
+
 static void window_counts_draw(const struct window_plot *plot, int row, bool passed)
 {
     struct stage *stage = plot->stage;
     const struct request_log *log = plot->log;
     int first_label_end = 0;
     for (int i = plot->first_expiry, column = 0; i <= log->expiry_count; i++) {
-        struct logged_client window = {0};
-        memcpy(window.counts, log->windows[i], sizeof window.counts);
+        const struct logged_client window = window_read_counts(log, i);
         int end = i < log->expiry_count ? window_column_at(plot, log->expiries_ns[i])
                                         : plot->canvas->columns;
         const char *count = passed ? styled_count(stage, passed_count(&window), STYLE_FLOW)

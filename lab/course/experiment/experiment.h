@@ -37,7 +37,7 @@
 #define EXPERIMENT_WARNINGS      8
 #define EXPERIMENT_PHASES        32
 #define EXPERIMENT_PLOTS         12
-#define EXPERIMENT_ROLES         16
+#define EXPERIMENT_ROLES         32
 #define EXPERIMENT_FAULTS        24 /* In one run, including its repairs. */
 
 /* In a plan, a repair has this in place of an action. */

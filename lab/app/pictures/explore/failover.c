@@ -252,7 +252,8 @@ static void draw_replication_link(struct stage *stage, const struct failover *vi
     struct ui_wire wire = {.state = broken ? WIRE_UNUSED : WIRE_FLOWING,
                            .leftward = view->master == view->right,
                            .beat = stage->beat};
-    const char *in_flight = UI_FIT(columns, SAY("in flight", "전송 중"));
+    const char *in_flight =
+        UI_FIT(columns, SAY("in flight", "전송 도중"), SAY("in flight", "전송 중"));
     const struct figure *link = look_figure_of(view->look, view->peer, "master_link_status");
     /* This counts only acknowledged writes, so 0 does not mean that the link is empty. */
     int64_t behind = look_number(view->look, view->peer, "writes_behind");

@@ -193,8 +193,10 @@ static const char *format_member_status(struct stage *stage, const struct tiers 
                       SAY(UI_WARN("errors"), UI_WARN("에러")));
     if (member->called && redis_has_role(tiers->look, part, "master"))
         return SAY("master", "마스터");
-    if (member->called)
+    if (member->called && tiers->look->status.response == STATUS_ONLY_ERRORS)
         return SAY(UI_WARN("errors"), UI_WARN("에러"));
+    if (member->called)
+        return SAY(UI_WARN("waiting"), UI_WARN("대기 중"));
     if (member->ejected)
         return UI_FIT(columns, SAY(UI_WARN("unhealthy"), UI_WARN("헬스 체크 실패")),
                       SAY(UI_WARN("failing"), UI_WARN("비정상")));

@@ -80,7 +80,7 @@ static void a_fault_without_a_target_is_not_offered_and_its_row_skips_it(void **
     assert_hides(lab, "x  Kill the replica");
     assert_shows(lab, "▼ Kill the replica");
     press_and_wait(lab, KEY_CODE_UP);
-    assert_hides(lab, "▼ Kill the replica");
+    assert_shows(lab, "▼ Kill the replica (skipped)");
     close_lab(lab);
 }
 

@@ -102,6 +102,17 @@ static void explore_counts_each_window(void **state)
     expect_number("%s rejected", log->windows[1][RESULT_REJECTED]);
 }
 
+static void the_request_that_opens_a_window_is_not_counted(void **state)
+{
+    (void)state;
+    run_in_explore(LIMITER("10s", "100"),
+                   "set user rate=0/s\nat 1s set user rate=20/s\n"
+                   "add client first on laptop to=api route=search count=1 arrival=constant\n");
+    assert_text_count(1, "99 passed");
+    assert_text_count(1, "100 passed");
+    assert_int_equal(read_metric("user.acked"), 199);
+}
+
 static void narrow_windows_have_one_total_and_no_lines(void **state)
 {
     (void)state;
@@ -145,6 +156,7 @@ int main(void)
         cmocka_unit_test(a_queue_delays_requests_instead_of_rejecting_them),
         cmocka_unit_test(each_variant_has_its_own_log),
         cmocka_unit_test(explore_counts_each_window),
+        cmocka_unit_test(the_request_that_opens_a_window_is_not_counted),
         cmocka_unit_test(narrow_windows_have_one_total_and_no_lines),
         cmocka_unit_test(requests_that_the_client_drops_are_not_rejected)};
     return cmocka_run_group_tests(tests, NULL, close_run);
