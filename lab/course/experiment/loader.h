@@ -4,6 +4,7 @@
 #define LAB_COURSE_EXPERIMENT_LOADER_H
 
 #include "lab/course/experiment/plan.h"
+#include "lab/session/language/script.h"
 
 struct experiment_loader {
     struct experiment *experiment;
@@ -45,6 +46,9 @@ bool loader_read_phase(struct experiment_loader *loader);
 
 /* --- The other lines (read_world.c) ----------------------------------------------------------- */
 
+/* Works like script_next_line(), but leaves the experiment's own lines unsplit. They are most of a
+ * file, home reads every file, and only loader_read_line() needs their words. */
+bool loader_next_line(struct script_cursor *cursor, struct script_line *line);
 /* Rejects an unknown command at once, before a later line fails because of it. */
 bool loader_check_world_command(struct experiment_loader *loader, const char *source,
                                 bool is_in_world);

@@ -248,7 +248,7 @@ static bool read_source_line(struct experiment_loader *loader, char *text, uint3
 static bool read_all_lines(struct experiment_loader *loader, const char *source, char *world)
 {
     struct script_line line;
-    for (struct script_cursor cursor = {.rest = source}; script_next_line(&cursor, &line);) {
+    for (struct script_cursor cursor = {.rest = source}; loader_next_line(&cursor, &line);) {
         size_t offset = (size_t)(line.text - source);
         char *text = xstrndup(line.text, line.bytes);
         bool valid = read_source_line(loader, text, line.number);

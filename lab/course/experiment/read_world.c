@@ -10,6 +10,13 @@
 #include "lab/session/session.h"
 #include "sim/engine/minmax.h"
 
+bool loader_next_line(struct script_cursor *cursor, struct script_line *line)
+{
+    if (line_is_of_experiment(cursor->rest))
+        return script_next_unsplit_line(cursor, line);
+    return script_next_line(cursor, line);
+}
+
 bool loader_check_world_command(struct experiment_loader *loader, const char *source,
                                 bool is_in_world)
 {
@@ -75,7 +82,7 @@ static bool check_detached_commands(struct experiment_loader *loader, const char
     uint32_t owner_line = 0, owner_column = 0;
     bool is_action = false;
     for (struct script_cursor cursor = {.rest = source};
-         script_next_line(&cursor, &line) && (size_t)(line.text - source) < world_bytes;) {
+         loader_next_line(&cursor, &line) && (size_t)(line.text - source) < world_bytes;) {
         bool is_value = line_text_after(line.text, "value") || line_text_after(line.text, "typed");
         bool starts_owner = is_value || line_text_after(line.text, "action") ||
                             line_text_after(line.text, "action-repair");
@@ -93,7 +100,7 @@ static bool check_detached_commands(struct experiment_loader *loader, const char
             owner_line = cursor.lines_read;
             continue;
         }
-        if (!line.whole.count)
+        if (!line.whole.count && !line_is_of_experiment(line.text))
             continue;
         bool is_indented = column > owner_column;
         bool is_detached = owner_line && line_changes_system(&line) &&
@@ -120,7 +127,9 @@ static void warn_about_ignored_lines(struct experiment *experiment, const char *
     struct script_line line;
     bool is_after_run = false;
     bool lacks_faults = !experiment->action_count && !experiment_is_stepper(experiment);
-    for (struct script_cursor cursor = {.rest = source}; script_next(&cursor, &line);) {
+    for (struct script_cursor cursor = {.rest = source}; loader_next_line(&cursor, &line);) {
+        if (!line.command.count)
+            continue;
         const char *name = command_get_declared_name(&line.command);
         is_after_run |= script_line_is(&line, "run");
         if (!is_after_run || !line_changes_system(&line) || script_line_is(&line, "tell"))

@@ -54,8 +54,8 @@ size_t language_line_bytes(const char *script)
 uint32_t language_line_count(const char *line, size_t bytes)
 {
     uint32_t count = 1;
-    for (size_t i = 0; i < bytes; i++)
-        count += line[i] == '\n';
+    for (const char *at = line; (at = memchr(at, '\n', bytes - (size_t)(at - line))); at++)
+        count++;
     return count;
 }
 

@@ -9,7 +9,7 @@
 const struct lab_command *lab_command_find(const char *name)
 {
     for (const struct lab_command *row = lab_commands; row->name; row++)
-        if (strcmp(row->name, name) == 0)
+        if (row->name[0] == name[0] && strcmp(row->name, name) == 0)
             return row;
     return NULL;
 }

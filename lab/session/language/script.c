@@ -60,7 +60,7 @@ static size_t comment_offset(char *text, size_t bytes)
     return bytes;
 }
 
-bool script_next_line(struct script_cursor *cursor, struct script_line *line)
+bool script_next_unsplit_line(struct script_cursor *cursor, struct script_line *line)
 {
     const char *text = cursor->rest;
     if (!text || !*text)
@@ -70,10 +70,16 @@ bool script_next_line(struct script_cursor *cursor, struct script_line *line)
         .text = text, .bytes = bytes, .comment = bytes, .number = cursor->lines_read + 1};
     cursor->rest += bytes + (text[bytes] == '\n');
     cursor->lines_read += language_line_count(text, bytes);
+    return true;
+}
 
-    char *copy = strndup(text, bytes);
+bool script_next_line(struct script_cursor *cursor, struct script_line *line)
+{
+    if (!script_next_unsplit_line(cursor, line))
+        return false;
+    char *copy = strndup(line->text, line->bytes);
     if (copy && language_split(&line->whole, copy, line->number, &(struct error){0})) {
-        line->comment = comment_offset(copy, bytes);
+        line->comment = comment_offset(copy, line->bytes);
         read_prefixes(line);
     } else {
         line->whole.count = 0;

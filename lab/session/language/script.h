@@ -33,6 +33,8 @@ struct script_cursor {
 bool script_next(struct script_cursor *cursor, struct script_line *line);
 /* Also returns blank lines, comments and invalid lines, which a rewrite has to keep. */
 bool script_next_line(struct script_cursor *cursor, struct script_line *line);
+/* Only finds the line and its number. It gets no words and no comment, which is much faster. */
+bool script_next_unsplit_line(struct script_cursor *cursor, struct script_line *line);
 /* Reads a single line, such as a typed one. Returns false if it has no command. */
 bool script_parse_line(struct script_line *line, const char *text);
 
