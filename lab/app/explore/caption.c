@@ -57,29 +57,27 @@ static bool fill_caption(struct explore_caption *caption, struct caption_source 
 
 /* --- Generated text --------------------------------------------------------------------------- */
 
+static void append_downtime_amount(struct text *to, uint64_t downtime_ns, enum language language)
+{
+    const struct value value = {.unit = UNIT_DURATION, .number = (int64_t)downtime_ns};
+    explore_append_metric_value(to, METRIC_DOWNTIME, value, language);
+}
+
 static void append_own_downtime(struct text *to, const struct experiment_result *result,
                                 enum language language)
 {
-    int64_t downtime_ns = (int64_t)(result->damage.downtime_ns - result->baseline.downtime_ns);
-    explore_append_metric_value(to, METRIC_DOWNTIME,
-                                (struct value){.unit = UNIT_DURATION, .number = downtime_ns},
-                                language);
+    append_downtime_amount(to, result->damage.downtime_ns - result->baseline.downtime_ns, language);
 }
 
-/* The table shows the total, which would seem to contradict the latest outage's own length. */
+/* The table shows the total, which would seem to contradict the length of the latest outage. */
 static void append_total_downtime(struct text *to, const struct experiment_result *result,
                                   enum language language)
 {
-    const struct value total = {.unit = UNIT_DURATION,
-                                .number = (int64_t)result->damage.downtime_ns};
-    char downtime[EXPLORE_LABEL_BYTES] = "";
-    if (!result->baseline.downtime_ns)
+    if (!result->baseline.downtime_ns || result->damage.downtime_ns == result->baseline.downtime_ns)
         return;
-    explore_append_metric_value(&TEXT(downtime), METRIC_DOWNTIME, total, language);
-    text_printf(to,
-                tr(language, "All outages of this run add up to %s.",
-                   "이전 장애까지 합한 중단 시간은 %s입니다."),
-                downtime);
+    text_add(to, tr(language, " (total: ", "(누적 "));
+    append_downtime_amount(to, result->damage.downtime_ns, language);
+    text_add(to, ")");
 }
 
 static void append_service_clause(struct text *to, const struct experiment_result *result,
@@ -89,27 +87,29 @@ static void append_service_clause(struct text *to, const struct experiment_resul
     char downtime[EXPLORE_LABEL_BYTES] = "";
     append_own_downtime(&TEXT(downtime), result, language);
     if (result->damage.is_down && result->baseline.is_down)
-        text_printf(to,
-                    tr(language, "the service is still down (%s so far).",
-                       "서비스는 여전히 중단 상태입니다(총 %s)."),
-                    downtime);
+        text_printf(
+            to,
+            tr(language, "the service is still down after %s", "서비스는 %s째 중단된 그대로입니다"),
+            downtime);
     else if (result->damage.is_down)
-        text_printf(to, tr(language, "the outage has lasted %s.", "서비스가 %s째 중단 상태입니다."),
+        text_printf(to, tr(language, "the outage has lasted %s", "서비스가 %s째 중단 상태입니다"),
                     downtime);
     else if (result->baseline.is_down)
         text_printf(to,
-                    tr(language, "the service is back from an outage of %s.",
-                       "서비스가 복구됐습니다(중단 시간 %s)."),
+                    tr(language, "the service is back from an outage of %s",
+                       "서비스가 복구됐고, 중단 시간은 %s입니다"),
                     downtime);
     else if (result->damage.downtime_ns > result->baseline.downtime_ns)
         text_printf(to,
-                    tr(language, "the service was down for %s.", "서비스가 %s 동안 중단됐습니다."),
+                    tr(language, "the service was down for %s", "서비스가 %s 동안 중단됐습니다"),
                     downtime);
     else if (failed > 0)
-        TEXT_TEMPLATE(to, tr(language, "{0} request{1} failed.", "요청 {0}건이 실패했습니다."),
+        TEXT_TEMPLATE(to, tr(language, "{0} request{1} failed", "요청 {0}건이 실패했습니다"),
                       GROUPED((uint64_t)failed), failed == 1 ? "" : "s");
     else
-        text_add(to, tr(language, "no request failed.", "실패한 요청은 없습니다."));
+        text_add(to, tr(language, "no request failed", "실패한 요청은 없습니다"));
+    append_total_downtime(to, result, language);
+    text_add(to, ".");
 }
 
 static const char *name_lost_item(const struct trial_snapshot *snapshot, enum language language)
@@ -188,12 +188,14 @@ void explore_make_running_caption(struct explore_caption *caption, const struct 
     *caption = (struct explore_caption){0};
     if (row->shown_outcome.has_recovered && !row->present.is_down) {
         char downtime[EXPLORE_LABEL_BYTES] = "";
+        struct text headline = TEXT(caption->headline);
         append_own_downtime(&TEXT(downtime), &row->shown.result, model->language);
-        text_printf(&TEXT(caption->headline),
-                    tr(model->language, "The service responds again after %s of downtime.",
-                       "%s 동안 중단됐던 서비스가 다시 응답합니다."),
+        text_printf(&headline,
+                    tr(model->language, "The service responds again after %s of downtime",
+                       "%s 동안 중단됐던 서비스가 다시 응답합니다"),
                     downtime);
-        append_total_downtime(&TEXT(caption->detail), &row->shown.result, model->language);
+        append_total_downtime(&headline, &row->shown.result, model->language);
+        text_add(&headline, ".");
     } else if (explore_prepare_stage_from_snapshot(&stage, model)) {
         const struct system_caption system =
             caption_of_system(&stage, 0, RUNNING_CAPTION_COLUMNS, false);

@@ -36,14 +36,15 @@ static void add_fault_markers(struct timeline_markers *markers, const struct exp
     for (int i = row->plan.fault_count; i-- > 0;) {
         const struct experiment_fault *fault = &row->plan.faults[i];
         char label[EXPLORE_LABEL_BYTES] = "";
+        struct text text = TEXT(label);
         if (fault->action == EXPERIMENT_REPAIR)
             continue;
         enum style style =
             explore->experiment->actions[fault->action].is_harmful ? STYLE_BAD : STYLE_YOU;
-        operation_append_label(&TEXT(label), explore->experiment, &row->plan,
-                               row->result.operations[i], language);
+        operation_append_label(&text, explore->experiment, &row->plan, row->result.operations[i],
+                               language);
         if (bitset_contains(row->result.skipped, i)) {
-            text_add(&TEXT(label), tr(language, " (skipped)", "(미적용)"));
+            text_add(&text, tr(language, " (skipped)", "(미적용)"));
             style = STYLE_MUTED;
         }
         add_timeline_marker(markers, live_axis_find_column(axis, fault->time_ns), style, label);

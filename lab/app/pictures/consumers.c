@@ -39,7 +39,7 @@ int64_t consumers_count_messages(const struct look *look, const struct part *cli
 static bool read_consumer_states(const struct stage *stage, unsigned side, struct consumers *all)
 {
     const struct look *look = stage->looks[side];
-    bool has_prefetched = false;
+    bool has_prefetched = false, has_available_worker = false;
     *all = (struct consumers){
         .look = look, .client = stage_user(stage, side), .queue = chain_first(look, KIND_RABBITMQ)};
     if (!all->client || !all->queue)
@@ -59,11 +59,12 @@ static bool read_consumer_states(const struct stage *stage, unsigned side, struc
         all->list[all->count++] = (struct consumer){part, held, is_down};
         all->running += !is_down;
         all->idle += !is_down && !held;
+        has_available_worker |= !is_down && !held && !(stage->exploring && part->cut_to);
         has_prefetched |= prefetched > busy;
     }
     int64_t total = consumers_count_messages(look, all->client);
     all->scale = chain_capacity(total ? total : MIN_BACKLOG_SCALE, all->ready + all->unacked);
-    all->is_uneven = all->idle && has_prefetched && !stage->open;
+    all->is_uneven = has_available_worker && has_prefetched && !stage->open;
     return all->count > 0;
 }
 

@@ -104,6 +104,8 @@ static void apply_next_fault(struct experiment_run *run)
         run_operation_commands(run, operation);
     } else {
         run->result.skipped |= bitset_make_single(run->next_fault);
+        if (fault->action != EXPERIMENT_REPAIR) /* The timeline names a skipped fault too. */
+            run->result.operations[run->next_fault] = operation;
     }
     run->next_fault++;
 }

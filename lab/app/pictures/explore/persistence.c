@@ -209,6 +209,9 @@ static struct ui_box make_disk_box(struct stage *stage, const struct persistence
         /* The snapshot has writes, but a restart would not load it. */
         box.lines[0] = SAY("AOF is empty", "AOF 비어 있음");
         box.legend = get_persistence_file_name(stage, view, columns);
+    } else if (view->has_aof) {
+        /* The file has a header, whose size a table may show. */
+        box.lines[0] = SAY("no data", "데이터 없음");
     }
     return box;
 }

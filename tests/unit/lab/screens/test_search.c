@@ -156,7 +156,7 @@ static void a_question_leads_to_its_answer_or_scene(void **state)
         {"4-way close and TIME_WAIT", "4-way close"},
         {"how long does redis take to load", "losing data?"},
         {"레디스 데이터가 날아가면 어떻게 하나요?", "losing data?"},
-        {"Redis SPOF", "SPOF: Redis"},
+        {"Redis SPOF", "Test the Redis SPOF"},
     };
     struct lab *lab = open_lab(LANGUAGE_EN);
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
