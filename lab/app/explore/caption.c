@@ -294,7 +294,9 @@ static const struct experiment_stop *find_described_stop(const struct explore *e
     if (moment_ns == TIME_NEVER || explore->player.is_clip)
         moment_ns = row->result.ended_early_ns ? row->result.ended_early_ns
                                                : plan_get_end_ns(explore->experiment, &stop->plan);
-    return row->now_ns == moment_ns || explore_shows_stop_at_once(explore, stop) ? stop : NULL;
+    /* A replay keeps the previous frame until it has gone back, and must not begin with its end. */
+    bool is_at_stop = row->now_ns == moment_ns && explore->player.clock_ns >= moment_ns;
+    return is_at_stop || explore_shows_stop_at_once(explore, stop) ? stop : NULL;
 }
 
 /* Returns NULL if the learner can go on as usual. */

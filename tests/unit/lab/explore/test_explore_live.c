@@ -156,6 +156,27 @@ static void a_second_fault_reports_only_its_own_loss(void **state)
     close_lab(lab);
 }
 
+static void a_replay_in_a_tour_does_not_begin_with_its_result(void **state)
+{
+    struct lab *lab = page_open(LANGUAGE_EN, 120, 40);
+    (void)state;
+    page_open_lesson(lab, 1);
+    for (int stop = 0; stop < 2; stop++) {
+        finish_frame(lab);
+        press(lab, KEY_CODE_ENTER);
+        finish_frame(lab);
+        page_click_on(lab, "Skip to the result");
+    }
+    finish_frame(lab);
+    page_click_on(lab, "Replay with the AOF");
+    assert_hides(lab, "Only 119");
+    finish_frame(lab);
+    page_click_on(lab, "Skip to the result");
+    finish_frame(lab);
+    assert_shows(lab, "Only 119");
+    close_lab(lab);
+}
+
 static void a_file_names_or_omits_its_charts(void **state)
 {
     struct lab *lab = open_first_frame(
@@ -292,6 +313,7 @@ int main(void)
         cmocka_unit_test(a_run_that_outgrows_its_memory_ends_early_and_says_so),
         cmocka_unit_test(an_outage_is_a_cross_and_nothing_is_drawn_after_the_clock),
         cmocka_unit_test(a_second_fault_reports_only_its_own_loss),
+        cmocka_unit_test(a_replay_in_a_tour_does_not_begin_with_its_result),
         cmocka_unit_test(a_file_names_or_omits_its_charts),
         cmocka_unit_test(each_row_resolves_a_role_for_itself),
         cmocka_unit_test(a_component_offers_its_own_fault_or_repair),
