@@ -134,7 +134,8 @@ export class Tab {
 
   /** A system runs when it opens. This pauses it at 0 s, so that a story's times are exact. */
   async pauseAtStart() {
-    await this.waitForState(({isRunning}) => isRunning);
+    // On a phone, the first frame only says that the window is too narrow, and that frame ignores keys.
+    await this.shows(/▶ \d/);
     await this.press('R', /■ 0\.0/);
   }
 
