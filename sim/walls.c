@@ -219,8 +219,8 @@ static void server_take(struct list *list)
     server_walls_of(list->world, list->id, &walls);
     for (unsigned i = 0; i < WALLS; i++)
         if (settings[i])
-            add(list, (struct wall_sight){.setting = i == WALL_THREADS && walls.loops ? "loops"
-                                                                                      : settings[i],
+            add(list, (struct wall_sight){.setting = i == WALL_THREADS ? walls.threads_setting
+                                                                       : settings[i],
                                           .used = walls.of[i].used,
                                           .limit = walls.of[i].limit,
                                           .unit = walls.of[i].unit})

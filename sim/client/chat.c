@@ -25,9 +25,20 @@ void chat_connected(struct world *world, uint32_t id, uint32_t number)
     const struct member *m = member_at(world, client_of(world, id), number);
     struct ws_who who = {ws_client_key(world, seat_host(world, id)),
                          seat_number(world, id, number)};
-    const struct message upgrade =
-        ws_upgrade_request(who, parameter_get(world, id, CLIENT_DEFLATE) != 0);
+    struct message upgrade = ws_upgrade_request(who, parameter_get(world, id, CLIENT_DEFLATE) != 0);
+    if (parameter_get(world, id, CLIENT_LONG_CHAT) != 0)
+        upgrade.flags |= WS_FLAG_LONG_CHAT;
     tcp_send(world, m->socket, id, &upgrade);
+}
+
+static void send_stomp_connect(struct world *world, uint32_t id, uint32_t number)
+{
+    const uint32_t host = seat_host(world, id), seat = seat_number(world, id, number);
+    const struct message connect = {
+        .bytes = WS_CONNECT_BYTES,
+        .type = WS_CONNECT,
+        .ws = {.room = seat_room(world, host, seat), .who = {ws_client_key(world, host), seat}}};
+    tcp_send(world, member_at(world, client_of(world, id), number)->socket, id, &connect);
 }
 
 static void wait_for_next(struct world *world, uint32_t id, uint32_t number)
@@ -138,6 +149,12 @@ void chat_heard(struct world *world, uint32_t id, uint32_t number, const struct 
         tcp_send(world, m->socket, id, &pong);
         break;
     case WS_SWITCHED:
+        if ((message->flags & WS_FLAG_STOMP) != 0)
+            send_stomp_connect(world, id, number);
+        else
+            member_opened(world, id, number);
+        break;
+    case WS_CONNECTED:
         member_opened(world, id, number);
         break;
     default: /* an error page in place of the 101, or goodbye */

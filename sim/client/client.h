@@ -93,6 +93,7 @@ enum client_parameter {
     CLIENT_RESEND,
     CLIENT_HTTP_POOL, /* enum idle_parameter */
     CLIENT_DEFLATE = CLIENT_HTTP_POOL + IDLE_PARAMETERS,
+    CLIENT_LONG_CHAT,
     CLIENT_PARAMETERS
 };
 

@@ -274,6 +274,12 @@ const struct parameter client_parameters[] = {
                         "that accepts needs much more memory per connection (op=ws, location)",
                         "브라우저처럼 WebSocket을 열 때 압축을 제안합니다. 서버가 수락하면 "
                         "커넥션당 메모리 사용량이 크게 늘어납니다(op=ws, location)"},
+    [CLIENT_LONG_CHAT] =
+        {"long_chat", UNIT_BOOLEAN, 0, 1, "no", NULL, true,
+         "Each user arrives as if it had chatted for hours: its compression buffers are full, the "
+         "broker has cached its room, and the server's heap has reached its steady size (op=ws)",
+         "사용자가 몇 시간째 채팅 중인 상태로 접속합니다. 압축 버퍼는 가득 차 있고, 채팅방은 "
+         "브로커에 캐시돼 있으며, 서버의 힙은 안정된 크기에 도달해 있습니다(op=ws)"},
     RESTART_PARAMETER_ROWS(CLIENT_PARAMETERS),
 };
 _Static_assert(sizeof client_parameters / sizeof client_parameters[0] ==

@@ -23,6 +23,8 @@ enum ws_type {
     WS_ACK,      /* The server has processed the WS_TEXT with this number. */
     WS_CATCH_UP, /* The client requests stored messages. */
     WS_PAGE,     /* The reply to WS_CATCH_UP. */
+    WS_CONNECT,  /* STOMP's CONNECT, and the SUBSCRIBE to `message.ws.room` that follows it. */
+    WS_CONNECTED,
     WS_TYPES_END
 };
 enum position_type {
@@ -40,6 +42,8 @@ enum position_type {
 #define WS_CLOSE_BYTES         4u /* with its code */
 #define WS_ACK_BYTES           16u
 #define WS_CATCH_UP_BYTES      32u
+#define WS_CONNECT_BYTES       108u
+#define WS_CONNECTED_BYTES     41u
 #define WS_PAGE_DATA_BYTES     16u  /* A page has these in addition to its messages. */
 #define POSITION_ASK_BYTES     439u /* a browser's headers, with a cookie */
 #define POSITION_HEAD_BYTES    219u
@@ -51,6 +55,11 @@ enum position_type {
 #define WS_DEFLATE_OFFER "Sec-WebSocket-Extensions: permessage-deflate; client_max_window_bits\r\n"
 #define WS_DEFLATE_ACCEPT                                                                          \
     "Sec-WebSocket-Extensions: permessage-deflate;client_max_window_bits=15\r\n"
+
+/* WS_SWITCHED has this flag if the client must send WS_CONNECT before it can chat. */
+#define WS_FLAG_STOMP 2048u
+/* WS_UPGRADE has this flag if the connection stands for one that has carried many messages. */
+#define WS_FLAG_LONG_CHAT 4096u
 
 static inline struct message ws_upgrade_request(struct ws_who who, bool offers_deflate)
 {

@@ -125,6 +125,8 @@ static const struct message_row ws_rows[] = {
     [WS_ACK & 0xff] = {"ack", MESSAGE_ANSWERS, number_words, frame_spell, "\x1"},
     [WS_CATCH_UP & 0xff] = {"catch-up", MESSAGE_ASKS, page_words, frame_spell, "\x1"},
     [WS_PAGE & 0xff] = {"page", MESSAGE_ANSWERS, page_words, frame_spell, "\x1"},
+    [WS_CONNECT & 0xff] = {"CONNECT", MESSAGE_ASKS, NULL, frame_spell, "\x1"},
+    [WS_CONNECTED & 0xff] = {"CONNECTED", MESSAGE_ANSWERS, NULL, frame_spell, "\x1"},
 };
 
 static const struct message_row position_rows[] = {

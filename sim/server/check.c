@@ -14,19 +14,24 @@ static bool jobs_check(const struct world *world, uint32_t id, uint64_t *of_chan
                        struct text *why)
 {
     const struct server *v = server_of(world, id);
-    uint64_t threads = 0, waiting = 0, heap = 0;
+    uint64_t threads[THREAD_OUTBOUND + 1] = {0}, stomp_waiting = 0, waiting = 0, heap = 0;
     for (uint32_t i = 1; i <= v->jobs.used; i++) {
         const struct job *j = job_at(world, v, i);
         if (j->state == 0)
             continue; /* a free row */
         (*of_channels)++;
-        threads += j->thread;
+        threads[j->thread]++;
+        stomp_waiting += j->state == JOB_QUEUED;
         waiting += j->state == JOB_WAITING;
         heap += j->heap_bytes;
         if (channel_at(world, v, j->channel)->jobs == 0)
             return wrong(world, id, why, ": a request whose connection does not know it");
     }
-    if (threads != v->threads_busy)
+    if (threads[THREAD_INBOUND] != v->stomp.inbound.busy ||
+        threads[THREAD_OUTBOUND] != v->stomp.outbound.busy ||
+        stomp_waiting != (uint64_t)v->stomp.inbound.waiting.count + v->stomp.outbound.waiting.count)
+        return wrong(world, id, why, ": the STOMP pools differ from the jobs that use them");
+    if (threads[THREAD_REQUEST] != v->threads_busy)
         return wrong(world, id, why, ": threads_busy is not the threads that requests hold");
     if (waiting != v->queued)
         return wrong(world, id, why, ": queued is not the requests that wait");
@@ -39,7 +44,8 @@ bool server_check(const struct world *world, uint32_t id, struct text *why)
 {
     const struct server *v = server_of(world, id);
     uint64_t jobs = 0, connections = 0, under_way = 0, native = 0,
-             heap = v->heap.base + v->kept_bytes + (uint64_t)v->kept_count * KEPT_BYTES;
+             heap = v->heap.base + v->stomp.queued_bytes + v->kept_bytes +
+                    (uint64_t)v->kept_count * KEPT_BYTES;
     if (!jobs_check(world, id, &jobs, why))
         return false;
     for (uint32_t i = 1; i <= v->channels.used; i++) {

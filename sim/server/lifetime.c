@@ -61,6 +61,11 @@ static bool is_stack(const struct world *world, uint32_t id, enum server_stack s
     return parameter_get(world, id, SERVER_STACK) == stack;
 }
 
+static bool is_tomcat(const struct world *world, uint32_t id)
+{
+    return server_stack_is_tomcat(parameter_get(world, id, SERVER_STACK));
+}
+
 bool lifetime_keeps(const struct world *world, uint32_t id)
 {
     return server_of(world, id)->draining == 0 || is_stack(world, id, STACK_NODE);
@@ -79,7 +84,7 @@ static void say_goodbye(struct world *world, uint32_t id, uint32_t channel)
 static void close_idle(struct world *world, uint32_t id, uint32_t channel)
 {
     const struct channel *s = channel_at(world, server_of(world, id), channel);
-    if (s->socket != 0 && s->jobs == 0 && s->requests != 0 && !is_stack(world, id, STACK_TOMCAT))
+    if (s->socket != 0 && s->jobs == 0 && s->requests != 0 && !is_tomcat(world, id))
         say_goodbye(world, id, channel);
 }
 
@@ -91,7 +96,7 @@ void lifetime_leave(struct world *world, uint32_t id, uint32_t channel)
 
 bool lifetime_refuses(const struct world *world, uint32_t id, const struct channel *s)
 {
-    return server_of(world, id)->draining != 0 && s->jobs == 0 && is_stack(world, id, STACK_TOMCAT);
+    return server_of(world, id)->draining != 0 && s->jobs == 0 && is_tomcat(world, id);
 }
 
 static bool lifetime_drains(struct world *world, uint32_t id)
@@ -134,7 +139,7 @@ void lifetime_settle(struct world *world, uint32_t id)
     const struct server *v = server_of(world, id);
     if (v->draining == 0 || !work_idle(world, id) || v->runs.count != 0)
         return;
-    for (uint32_t i = 1; is_stack(world, id, STACK_TOMCAT) && i <= v->channels.used; i++)
+    for (uint32_t i = 1; is_tomcat(world, id) && i <= v->channels.used; i++)
         if (channel_at(world, v, i)->state != CHANNEL_FREE && channel_at(world, v, i)->socket != 0)
             say_goodbye(world, id, i);
     if (v->connections == 0)

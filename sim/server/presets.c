@@ -16,6 +16,7 @@
 #define MIB       (1ull << 20)
 
 #define TOMCAT_WEBSOCKET_BYTES 72671u
+#define STOMP_WEBSOCKET_BYTES  96000u
 #define TOMCAT_HTTP_BYTES      18000u /* TRUTH ws.mem-per-conn.tomcat-http */
 #define LOOPS_AUTO             0u
 #define REACTOR_MIN_LOOPS      4u
@@ -105,6 +106,27 @@ const struct preset server_presets[] = {
     ROW(WEBFLUX, SERVICE, 239 * US_NS),
     ROW(WEBFLUX, MESSAGE_COST, 2000),
     ROW(WEBFLUX, DELIVERY_COST, 6600),
+    /* Spring Boot 3.5.16 with STOMP and the simple broker, on Tomcat with the values above.  The
+     * CPU times differed by a factor of three between two machines, so these lie between the two
+     * (docs/reference/answers-measured.md). */
+    ROW(STOMP, MODEL, SERVER_BLOCKING),
+    ROW(STOMP, MAX_THREADS, 200),
+    ROW(STOMP, QUEUE, UNLIMITED),
+    ROW(STOMP, MAX_CONNECTIONS, 8192),
+    ROW(STOMP, ACCEPT_COUNT, 100),
+    ROW(STOMP, KEEPALIVE_TIMEOUT, 60 * SECOND_NS),
+    ROW(STOMP, KEEPALIVE_REQUESTS, 100),
+    ROW(STOMP, ACCEPT_COST, 800 * US_NS),
+    ROW(STOMP, WEBSOCKET, 1),
+    ROW(STOMP, CONN_MEMORY, STOMP_WEBSOCKET_BYTES),
+    ROW(STOMP, DEFLATE, 1),
+    ROW(STOMP, BASE_HEAP, 24 * MIB),
+    ROW(STOMP, ALLOC, 3000),
+    ROW(STOMP, BASE_MEMORY, 124 * MIB),
+    ROW(STOMP, SEND_BUFFER, 512 * 1024),
+    ROW(STOMP, MESSAGE_COST, 95 * US_NS),
+    ROW(STOMP, DELIVERY_COST, 30 * US_NS),
+    ROW(STOMP, DEFLATE_COST, 65 * US_NS),
     {0, 0, 0, 0},
 };
 
@@ -113,8 +135,14 @@ const char *server_stack_name(uint64_t stack)
     static const char *const names[] = {[STACK_TOMCAT] = "Tomcat",
                                         [STACK_NETTY] = "Netty",
                                         [STACK_NODE] = "Node.js",
-                                        [STACK_WEBFLUX] = "WebFlux"};
+                                        [STACK_WEBFLUX] = "WebFlux",
+                                        [STACK_STOMP] = "Spring STOMP"};
     return stack < sizeof names / sizeof *names ? names[stack] : NULL;
+}
+
+bool server_stack_is_tomcat(uint64_t stack)
+{
+    return stack == STACK_TOMCAT || stack == STACK_STOMP;
 }
 
 uint64_t server_loop_count(uint64_t loops, uint64_t cores)
@@ -129,7 +157,8 @@ uint64_t server_http_connection_bytes(const struct world *world, uint32_t id)
         return http_bytes;
     /* A conn_memory of the user's own applies to every connection. */
     const uint64_t bytes = parameter_get(world, id, SERVER_CONN_MEMORY);
-    const bool is_preset =
-        parameter_get(world, id, SERVER_STACK) == STACK_TOMCAT && bytes == TOMCAT_WEBSOCKET_BYTES;
+    const uint64_t stack = parameter_get(world, id, SERVER_STACK);
+    const bool is_preset = (stack == STACK_TOMCAT && bytes == TOMCAT_WEBSOCKET_BYTES) ||
+                           (stack == STACK_STOMP && bytes == STOMP_WEBSOCKET_BYTES);
     return is_preset ? TOMCAT_HTTP_BYTES : bytes;
 }

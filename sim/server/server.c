@@ -49,6 +49,8 @@ static inline bool settle_step(struct world *world, uint32_t id, struct server *
     }
     if ((v->waiting.jobs.first != 0 || v->loop_count != 0) && work_settle(world, id))
         return true;
+    if (v->usual.stomp && stomp_settle(world, id))
+        return true;
     if ((calls_have_work(world, id) || runs_have_work(world, id) ||
          (v->publishing.count | v->starter) != 0) &&
         calls_settle(world, id))
@@ -110,6 +112,11 @@ void server_settle(struct world *world, uint32_t id)
         lifetime_settle(world, id);
 }
 
+static bool speaks_stomp(uint64_t stack, uint64_t model)
+{
+    return stack == STACK_STOMP && model == SERVER_BLOCKING;
+}
+
 /* Threads and loops are made when the process starts. */
 static bool server_values(struct world *world, uint32_t id, const uint64_t *values,
                           struct error *error)
@@ -126,7 +133,10 @@ static bool server_values(struct world *world, uint32_t id, const uint64_t *valu
         if (values[rows[i]] != parameter_get(world, id, rows[i]))
             return error_set(error, ERROR_NOT_WHILE_RUNNING, rows[i],
                              server_parameters[rows[i]].name);
-    return true;
+    /* An open WebSocket cannot change its protocol. */
+    return speaks_stomp(values[SERVER_STACK], values[SERVER_MODEL]) == v->usual.stomp ||
+           error_set(error, ERROR_NOT_WHILE_RUNNING, SERVER_STACK,
+                     server_parameters[SERVER_STACK].name);
 }
 
 static void server_init(struct world *world, uint32_t id)
@@ -157,6 +167,8 @@ static void usual_read(struct world *world, uint32_t id)
     v->usual.subscribes = bus_subscribes(world, id);
     v->usual.open_in_view = parameter_get(world, id, SERVER_OPEN_IN_VIEW) != 0 &&
                             parameter_get(world, id, SERVER_MODEL) != SERVER_EVENTLOOP;
+    v->usual.stomp = speaks_stomp(parameter_get(world, id, SERVER_STACK),
+                                  parameter_get(world, id, SERVER_MODEL));
     v->may_accept = 1; /* its limits may be others */
     catch_up_configure(world, id, false);
 }
@@ -190,6 +202,7 @@ void server_gone(struct world *world, uint32_t id)
     calls_gone(world, id);
     v->starter = 0;
     work_end(world, id);
+    stomp_end(world, id);
     rows_clear(&world->region, &v->channels, sizeof(struct channel));
     audiences_clear(world, &v->audiences);
     audiences_clear(world, &v->visitors);
@@ -293,6 +306,9 @@ COLD static void other_event(struct world *world, uint32_t id, const struct even
         break;
     case SERVER_EVENT_CURE:
         cures_event(world, id, event);
+        break;
+    case SERVER_EVENT_SCANNED:
+        stomp_queue_outbound(world, id, event->payload.u32[0]);
         break;
     case SERVER_EVENT_POOL:
         pools_event(world, id, event);

@@ -80,12 +80,17 @@ enum server_stack {
     STACK_NETTY,
     STACK_NODE,
     STACK_THREAD_PER_CONNECTION,
-    STACK_WEBFLUX
+    STACK_WEBFLUX,
+    STACK_STOMP
 };
+/* Whether Tomcat serves the connections, which it also does for STOMP. */
+bool server_stack_is_tomcat(uint64_t stack);
 /* Returns the product's name, or NULL if the stack is not a product. */
 const char *server_stack_name(uint64_t stack);
 /* Returns the number of event loops for a value of `loops`, in which 0 means auto. */
 uint64_t server_loop_count(uint64_t loops, uint64_t cores);
+/* Does the same for `inbound_threads` and `outbound_threads`. */
+uint64_t server_stomp_thread_count(uint64_t threads, uint64_t cores);
 
 enum server_model { SERVER_BLOCKING, SERVER_EVENTLOOP };
 enum server_slow { SERVER_SLOW_BLOCK, SERVER_SLOW_DROP, SERVER_SLOW_CLOSE, SERVER_SLOW_GROW };
@@ -150,8 +155,9 @@ struct server_memory {
 
 /* What a server uses of each wall now. */
 struct server_walls {
-    uint32_t server; /* the first of the world; 0: there is none */
-    bool loops;      /* its threads are event loops */
+    uint32_t server;             /* the first of the world; 0: there is none */
+    bool loops;                  /* its threads are event loops */
+    const char *threads_setting; /* The parameter that sizes the pool of WALL_THREADS. */
     bool oom_killed; /* It is down because of the OOM killer, and `memory` is as of that moment. */
     struct server_memory memory;
     struct wall_use {

@@ -66,6 +66,51 @@ static bool read_oom_killed(struct world *world, uint32_t id, struct value *valu
     return metric_result(value, server_of(world, id)->oom_killed);
 }
 
+static bool read_threads_busy(struct world *world, uint32_t id, struct value *value)
+{
+    const struct server *server = server_of(world, id);
+    return metric_result(value, server->threads_busy + server->stomp.inbound.busy);
+}
+
+static bool read_queued(struct world *world, uint32_t id, struct value *value)
+{
+    const struct server *server = server_of(world, id);
+    return metric_result(value, server->queued + server->stomp.inbound.waiting.count +
+                                    server->stomp.outbound.waiting.count);
+}
+
+/* Other servers do not have the metrics of STOMP. */
+static bool stomp_result(const struct world *world, uint32_t id, uint64_t number,
+                         struct value *value)
+{
+    return server_of(world, id)->usual.stomp && metric_result(value, number);
+}
+
+static bool read_inbound_busy(struct world *world, uint32_t id, struct value *value)
+{
+    return stomp_result(world, id, server_of(world, id)->stomp.inbound.busy, value);
+}
+
+static bool read_inbound_queued(struct world *world, uint32_t id, struct value *value)
+{
+    return stomp_result(world, id, server_of(world, id)->stomp.inbound.waiting.count, value);
+}
+
+static bool read_outbound_busy(struct world *world, uint32_t id, struct value *value)
+{
+    return stomp_result(world, id, server_of(world, id)->stomp.outbound.busy, value);
+}
+
+static bool read_outbound_blocked(struct world *world, uint32_t id, struct value *value)
+{
+    return stomp_result(world, id, server_of(world, id)->stomp.blocked_writes, value);
+}
+
+static bool read_broker_misses(struct world *world, uint32_t id, struct value *value)
+{
+    return stomp_result(world, id, server_of(world, id)->stomp.cache_misses, value);
+}
+
 /* A server that never had a cache has no such numbers. */
 static bool has_had_cache(const struct world *world, uint32_t id)
 {
@@ -125,10 +170,12 @@ const struct metric server_metrics[] = {
      .sense = SENSE_NEUTRAL},
     {"refused", UNIT_COUNT, COUNTED(refused), "Requests rejected because the queue was full",
      "큐가 가득 차 거절한 요청 수", .sense = SENSE_HARM},
-    {"threads_busy", UNIT_COUNT, GAUGED(threads_busy), "Busy threads or event loops",
-     "사용 중인 스레드 또는 이벤트 루프 수", .sense = SENSE_NEUTRAL},
-    {"queued", UNIT_COUNT, GAUGED(queued), "Requests waiting for a thread or event loop",
-     "스레드나 이벤트 루프를 기다리는 요청 수", .sense = SENSE_BACKLOG},
+    {"threads_busy", UNIT_COUNT, METRIC_GAUGE, 0, read_threads_busy,
+     "Busy threads or event loops, including STOMP's inbound threads",
+     "사용 중인 스레드 또는 이벤트 루프 수(STOMP의 인바운드 스레드 포함)", .sense = SENSE_NEUTRAL},
+    {"queued", UNIT_COUNT, METRIC_GAUGE, 0, read_queued,
+     "Requests and messages waiting for a thread or event loop",
+     "스레드나 이벤트 루프를 기다리는 요청과 메시지 수", .sense = SENSE_BACKLOG},
     {"calls", UNIT_COUNT, COUNTED(calls.made), "Calls sent to the targets in calls= or via=",
      "calls=나 via= 대상으로 보낸 호출 수", .sense = SENSE_NEUTRAL},
     {"calls_failed", UNIT_COUNT, COUNTED(calls.failed),
@@ -240,6 +287,21 @@ const struct metric server_metrics[] = {
     {"oom_killed", UNIT_COUNT, METRIC_GAUGE, 0, read_oom_killed,
      "1 from an OOM kill until the process starts again",
      "OOM killer가 종료한 프로세스가 아직 다시 시작되지 않았으면 1", .sense = SENSE_NEUTRAL},
+    {"inbound_busy", UNIT_COUNT, METRIC_GAUGE, 0, read_inbound_busy,
+     "Busy threads of STOMP's inbound pool", "STOMP 인바운드 풀에서 사용 중인 스레드 수",
+     .sense = SENSE_NEUTRAL},
+    {"inbound_queued", UNIT_COUNT, METRIC_GAUGE, 0, read_inbound_queued,
+     "STOMP frames waiting for an inbound thread", "인바운드 스레드를 기다리는 STOMP 프레임 수",
+     .sense = SENSE_BACKLOG},
+    {"outbound_busy", UNIT_COUNT, METRIC_GAUGE, 0, read_outbound_busy,
+     "Busy threads of STOMP's outbound pool", "STOMP 아웃바운드 풀에서 사용 중인 스레드 수",
+     .sense = SENSE_NEUTRAL},
+    {"outbound_blocked", UNIT_COUNT, METRIC_GAUGE, 0, read_outbound_blocked,
+     "Outbound threads that wait for a stalled client",
+     "수신을 멈춘 클라이언트를 기다리는 아웃바운드 스레드 수", .sense = SENSE_BACKLOG},
+    {"broker_cache_misses", UNIT_COUNT, METRIC_COUNTER, 0, read_broker_misses,
+     "Messages for which the simple broker scanned all subscriptions",
+     "심플 브로커가 모든 구독을 탐색한 메시지 수", .sense = SENSE_NEUTRAL},
     RESTART_METRIC_ROWS,
 };
 const unsigned server_metric_count = sizeof server_metrics / sizeof *server_metrics;

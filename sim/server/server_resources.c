@@ -24,6 +24,19 @@ static void add_event_loops(const struct world *world, uint32_t id, struct resou
                                          .limit = limit});
 }
 
+static void add_threads(const struct world *world, uint32_t id, enum job_thread pool,
+                        const char *metric, struct resource_list *list)
+{
+    const struct thread_use threads = walls_thread_use(world, id, pool);
+    resource_add(list, (struct resource){.type = RESOURCE_THREADS,
+                                         .metric = metric,
+                                         .used = threads.busy,
+                                         .limit = threads.limit,
+                                         .busy_ns = threads.busy_ns,
+                                         .has_busy_ns = true,
+                                         .instance = (uint8_t)(pool - THREAD_REQUEST)});
+}
+
 void server_resources(struct world *world, uint32_t id, struct resource_list *list)
 {
     const struct server *server = server_of(world, id);
@@ -36,13 +49,11 @@ void server_resources(struct world *world, uint32_t id, struct resource_list *li
     if (limits.loops)
         add_event_loops(world, id, list);
     else
-        resource_add(list,
-                     (struct resource){.type = RESOURCE_THREADS,
-                                       .metric = "threads_busy",
-                                       .used = limits.of[WALL_THREADS].used,
-                                       .limit = limits.of[WALL_THREADS].limit,
-                                       .busy_ns = busy_time_ns(&server->thread_time, world->now_ns),
-                                       .has_busy_ns = true});
+        add_threads(world, id, THREAD_REQUEST, "threads_busy", list);
+    if (server->usual.stomp) {
+        add_threads(world, id, THREAD_INBOUND, "inbound_busy", list);
+        add_threads(world, id, THREAD_OUTBOUND, "outbound_busy", list);
+    }
     for (uint32_t i = 0; i < server->calls.targets.count; i++)
         call_target_resources(world, id, i < POOLS ? server_target_index(i) : i + 1, list);
     pools_resources(world, id, list);

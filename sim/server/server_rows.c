@@ -10,11 +10,13 @@
 
 const struct parameter server_parameters[] = {
     [SERVER_STACK] = {"stack", UNIT_CHOICE, 0, 0, "custom",
-                      "custom|tomcat|netty|node|thread-per-connection|webflux", true,
+                      "custom|tomcat|netty|node|thread-per-connection|webflux|stomp", true,
                       "Uses a real server's measured values as defaults for threads, loops, queue, "
-                      "connections and memory. The value custom leaves the defaults unchanged",
+                      "connections and memory. The value stomp is Spring's STOMP messaging on "
+                      "Tomcat, and custom leaves the defaults unchanged",
                       "실제 서버의 측정값을 스레드, 루프, 큐, 커넥션, 메모리의 기본값으로 "
-                      "사용합니다. custom이면 기본값을 바꾸지 않습니다"},
+                      "사용합니다. stomp는 Tomcat에서 동작하는 Spring의 STOMP 메시징이고, "
+                      "custom이면 기본값을 바꾸지 않습니다"},
     [SERVER_MODEL] = {"model", UNIT_CHOICE, 0, 0, "blocking", "blocking|eventloop", true,
                       "Concurrency model: one thread per request, or event loops",
                       "동시성 모델: 요청당 스레드 또는 이벤트 루프"},
@@ -159,15 +161,16 @@ const struct parameter server_parameters[] = {
                               "종료, 힙에 무제한 버퍼링"},
     [SERVER_SEND_BUFFER] = {"send_buffer", UNIT_SIZE, 0, 1000000000000, "64KB", NULL, true,
                             "High-water mark of a connection's send buffer, above which "
-                            "slow_consumer=drop or close applies",
+                            "slow_consumer=drop or close applies. stack=stomp closes the session",
                             "커넥션별 송신 버퍼의 상한(high-water mark). 초과하면 "
-                            "slow_consumer=drop, close가 적용됩니다"},
+                            "slow_consumer=drop, close가 적용되고, stack=stomp는 세션을 닫습니다"},
     [SERVER_CONN_MEMORY] =
         {"conn_memory", UNIT_SIZE, 0, 1000000000, "50KB", NULL, true,
          "Heap per open connection. Measured values for a WebSocket without compression, in bytes: "
-         "Tomcat 72,671, WebFlux 8,500, Netty 2,468, Node "
+         "Tomcat 72,671, STOMP 96,000, WebFlux 8,500, Netty 2,468, Node "
          "2,995, thread per connection 22,582 (ws.mem-per-conn)",
-         "커넥션당 힙 사용량. 압축하지 않는 WebSocket의 측정값(바이트): Tomcat 72,671, WebFlux "
+         "커넥션당 힙 사용량. 압축하지 않는 WebSocket의 측정값(바이트): Tomcat 72,671, STOMP "
+         "96,000, WebFlux "
          "8,500, Netty 2,468, Node "
          "2,995, 커넥션당 스레드 22,582 (ws.mem-per-conn)"},
     [SERVER_BASE_HEAP] = {"base_heap", UNIT_JVM, 0, TIB, "17MB", NULL, true,
@@ -362,6 +365,36 @@ const struct parameter server_parameters[] = {
                                  "conn_memory, or 18 KB if stack=tomcat has set conn_memory",
                                  "WebSocket이 아닌 커넥션의 힙 사용량. auto이면 conn_memory와 "
                                  "같고, conn_memory가 stack=tomcat의 기본값이면 18 KB입니다"},
+    [SERVER_INBOUND_THREADS] = {"inbound_threads", UNIT_COUNT, 1, 100000, "auto", "auto=0", true,
+                                "Threads of Spring's clientInboundChannel, which run the handler "
+                                "of every STOMP message. auto starts two per core (stack=stomp)",
+                                "모든 STOMP 메시지의 핸들러를 실행하는 clientInboundChannel의 "
+                                "스레드 수. auto이면 코어당 2개입니다(stack=stomp)"},
+    [SERVER_OUTBOUND_THREADS] =
+        {"outbound_threads", UNIT_COUNT, 1, 100000, "auto", "auto=0", true,
+         "Threads of Spring's clientOutboundChannel, which write the deliveries. A stalled client "
+         "holds one for send_timeout. auto starts two per core (stack=stomp)",
+         "메시지를 클라이언트에 쓰는 clientOutboundChannel의 스레드 수. 수신을 멈춘 클라이언트는 "
+         "send_timeout 동안 스레드 하나를 점유합니다. auto이면 코어당 2개입니다(stack=stomp)"},
+    [SERVER_SEND_TIME_LIMIT] = {"send_time_limit", UNIT_DURATION, MS_NS, YEAR_NS, "10s", NULL, true,
+                                "A message closes its recipient's session if an earlier write has "
+                                "blocked for longer than this (stack=stomp)",
+                                "앞선 쓰기가 이 시간보다 오래 블로킹된 세션에 메시지가 또 오면 "
+                                "세션을 닫습니다(stack=stomp)"},
+    [SERVER_BROKER_CACHE_LIMIT] = {"broker_cache_limit", UNIT_COUNT, 1, 1000000000, "1024", NULL,
+                                   true,
+                                   "Rooms whose subscribers the simple broker caches. A message to "
+                                   "any other room scans all subscriptions (stack=stomp)",
+                                   "심플 브로커가 구독자 목록을 캐시하는 채팅방 수. 캐시에 없는 "
+                                   "채팅방의 메시지는 모든 구독을 탐색합니다(stack=stomp)"},
+    [SERVER_BROKER_SCAN_COST] =
+        {"broker_scan_cost", UNIT_DURATION, 0, SECOND_NS, "1us", NULL, true,
+         "CPU time per subscription when a room is not in the broker's cache (stack=stomp)",
+         "채팅방이 브로커 캐시에 없을 때 구독 하나당 드는 CPU 시간(stack=stomp)"},
+    [SERVER_DEFLATE_COST] =
+        {"deflate_cost", UNIT_DURATION, 0, YEAR_NS, "0us", NULL, true,
+         "CPU time to compress a delivery for a connection with permessage-deflate",
+         "permessage-deflate 커넥션에 보낼 메시지 하나를 압축하는 CPU 시간"},
     RESTART_PARAMETER_ROWS(SERVER_PARAMETERS),
 };
 _Static_assert(sizeof server_parameters / sizeof server_parameters[0] ==

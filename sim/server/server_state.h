@@ -23,6 +23,7 @@
 #include "sim/server/chat/audience.h"
 #include "sim/server/chat/bus.h"
 #include "sim/server/chat/deflate.h"
+#include "sim/server/chat/stomp.h"
 #include "sim/server/http/calls.h"
 #include "sim/server/jvm/heap.h"
 #include "sim/server/server.h"
@@ -45,7 +46,10 @@ enum channel_state {
 #define CHANNEL_SLOW    256u /* it is closed for being slow */
 #define CHANNEL_BUS     512u /* no connection: the messages of the bus are its jobs */
 
-#define CHANNEL_DEFLATE 1024u /* It has negotiated permessage-deflate. */
+#define CHANNEL_DEFLATE    1024u /* It has negotiated permessage-deflate. */
+#define CHANNEL_STOMP      2048u /* Its frames go to the inbound pool. */
+#define CHANNEL_SUBSCRIBED 4096u /* Its STOMP session has joined a room. */
+#define CHANNEL_LONG_CHAT  8192u /* Its client has set WS_FLAG_LONG_CHAT. */
 
 struct channel {
     uint32_t noted;         /* the next that is noted; of a free row the next free */
@@ -100,22 +104,30 @@ enum job_state {
     JOB_BACK,        /* what it waited for is there, it waits for its loop */
     JOB_WRITES,      /* hands its answer to the kernel */
     JOB_BLOCKED,     /* waits for a reader of the room */
-    JOB_PARKED       /* a long poll: waits for a move, without a thread */
+    JOB_PARKED,      /* a long poll: waits for a move, without a thread */
+    JOB_QUEUED       /* It waits for a thread of a STOMP pool. */
 };
+
+/* The pool whose thread a job holds.  An event loop counts as a request thread. */
+enum job_thread { THREAD_NONE, THREAD_REQUEST, THREAD_INBOUND, THREAD_OUTBOUND };
 
 struct job {
     uint32_t next; /* in the queue that it stands in; of a free row the next free */
     uint32_t channel;
     uint16_t state; /* enum job_state */
     uint16_t status;
-    uint16_t flags;      /* of the request */
-    uint8_t thread;      /* 1: it holds one */
-    uint8_t begun;       /* 1: the first piece of its answer is with the kernel */
-    uint16_t type;       /* of the message that it came as */
-    uint8_t stage;       /* enum job_stage */
-    uint8_t part;        /* The parts of the shorthand that it has started. */
-    uint32_t at, until;  /* of a message: how far the room is done with, and the CPU time spent */
-    uint32_t blocks;     /* JOB_BLOCKED: the channel that it waits for */
+    uint16_t flags;     /* of the request */
+    uint8_t thread;     /* enum job_thread */
+    uint8_t begun;      /* 1: the first piece of its answer is with the kernel */
+    uint16_t type;      /* of the message that it came as */
+    uint8_t stage;      /* enum job_stage */
+    uint8_t part;       /* The parts of the shorthand that it has started. */
+    uint32_t at, until; /* of a message: how far the room is done with, and the CPU time spent */
+    uint32_t end; /* A slice of a STOMP message ends before this seat.  It is 0 for the last one. */
+    union {
+        uint32_t blocks;     /* JOB_BLOCKED: the channel that it waits for */
+        uint32_t heap_taken; /* JOB_QUEUED: the argument for heap_give. */
+    };
     uint32_t route;      /* The route that the request names, or 0. */
     struct ws_room room; /* of a message */
     uint64_t sent_ns;    /* of a message */
@@ -230,6 +242,7 @@ struct server {
     uint64_t connections_max;
     uint64_t oom_killed; /* The OOM killer has ended the process, which has not started since. */
     struct server_memory memory_at_kill;
+    struct stomp stomp;
 };
 
 /* The numbers of its events. */
@@ -251,7 +264,8 @@ enum server_event {
     SERVER_EVENT_CURE,
     SERVER_EVENT_QUEUE, /* queue_timeout of the first that waits */
     SERVER_EVENT_POOL,
-    SERVER_EVENT_RUN
+    SERVER_EVENT_RUN,
+    SERVER_EVENT_SCANNED /* The broker has found the subscribers for the job u32[0]. */
 };
 
 /* What the upper half of a socket's cookie says it is; the lower one is its row. */
@@ -275,6 +289,16 @@ static inline struct audience *audience_at(const struct world *world, const stru
 static inline struct job *job_at(const struct world *world, const struct server *v, uint32_t job)
 {
     return (struct job *)rows_at(&world->region, &v->jobs, sizeof(struct job), job);
+}
+/* Returns the seat of the room before which the job's deliveries end. */
+static inline uint32_t job_end(const struct job *job)
+{
+    return job->end != 0 ? job->end : job->room.count;
+}
+/* A WebSocket that follows a position is a plain one, even on a STOMP server. */
+static inline bool job_opens_stomp(const struct server *server, const struct job *upgrade)
+{
+    return server->usual.stomp && upgrade->every_ns == 0;
 }
 /* By which the idle, or the pinged, stand in their list. */
 static inline struct row_links channel_links(const struct world *world, const struct server *v)
@@ -335,6 +359,16 @@ void lifetime_settle(struct world *world, uint32_t id);
 void walls_settle(struct world *world, uint32_t id, struct server *v);
 bool walls_full(const struct world *world, uint32_t id); /* one of them is met now */
 void walls_killed(struct world *world, uint32_t id);     /* SIGKILL came, maybe of the OOM killer */
+
+/* A pool of threads or event loops, and the parameter that sizes it. */
+struct thread_use {
+    enum job_thread pool;
+    unsigned parameter;
+    uint64_t busy, limit, queued, busy_ns;
+};
+struct thread_use walls_thread_use(const struct world *world, uint32_t id, enum job_thread pool);
+/* Returns the pool that limits the server now. */
+struct thread_use walls_critical_threads(const struct world *world, uint32_t id);
 
 /* --- resident.c: the process's memory --------------------------------------------------------- */
 
@@ -397,6 +431,10 @@ bool work_is_full(const struct world *world, uint32_t id, const struct channel *
 /* A job that is new waits for a thread, or for its loop. */
 void work_queue(struct world *world, uint32_t id, uint32_t job);
 bool work_at_once(struct world *world, uint32_t id, uint32_t job); /* false: it has to queue */
+/* Starts a job that has just got its first thread. */
+void work_run(struct world *world, uint32_t id, uint32_t job);
+/* Releases the thread and what the job held while it ran, but keeps the job. */
+void work_release_thread(struct world *world, uint32_t id, uint32_t job);
 /* The job waits for another process, which releases an event loop but not a thread. */
 void work_away(struct world *world, uint32_t id, uint32_t job);
 /* Gives its thread or turn back, and goes on without. */
@@ -434,6 +472,8 @@ uint32_t room_channel(const struct world *world, const struct server *v, uint32_
 
 /* The next slice of it begins: its CPU time. */
 uint64_t fanout_slice(const struct world *world, uint32_t id, uint32_t job);
+/* Spends that CPU time, and then writes. */
+void fanout_start_slice(struct world *world, uint32_t id, uint32_t job);
 /* The CPU time is spent: writes, as far as the slice goes and nobody blocks it. */
 void fanout_write(struct world *world, uint32_t id, uint32_t job);
 /* A call that it needed came to nothing: nobody gets it. */

@@ -34,6 +34,47 @@ static uint64_t threads_limit(const struct world *world, uint32_t id)
                : parameter_get(world, id, SERVER_MAX_THREADS);
 }
 
+struct thread_use walls_thread_use(const struct world *world, uint32_t id, enum job_thread pool)
+{
+    const struct server *v = server_of(world, id);
+    if (pool == THREAD_REQUEST)
+        return (struct thread_use){pool,
+                                   v->loop_count != 0 ? SERVER_LOOPS : SERVER_MAX_THREADS,
+                                   v->threads_busy,
+                                   threads_limit(world, id),
+                                   v->queued,
+                                   busy_time_ns(&v->thread_time, world->now_ns)};
+    const struct stomp_pool *stomp =
+        pool == THREAD_INBOUND ? &v->stomp.inbound : &v->stomp.outbound;
+    const unsigned parameter =
+        pool == THREAD_INBOUND ? SERVER_INBOUND_THREADS : SERVER_OUTBOUND_THREADS;
+    return (struct thread_use){pool,
+                               parameter,
+                               stomp->busy,
+                               stomp_thread_count(world, id, parameter),
+                               stomp->waiting.count,
+                               busy_time_ns(&stomp->time, world->now_ns)};
+}
+
+struct thread_use walls_critical_threads(const struct world *world, uint32_t id)
+{
+    const struct server *v = server_of(world, id);
+    if (!v->usual.stomp || v->queued != 0)
+        return walls_thread_use(world, id, THREAD_REQUEST);
+    /* Without a blocked write, deliveries wait only for the CPU. */
+    const bool is_frozen = v->stomp.blocked_writes != 0 && v->stomp.outbound.waiting.count != 0;
+    return walls_thread_use(world, id, is_frozen ? THREAD_OUTBOUND : THREAD_INBOUND);
+}
+
+static inline bool threads_are_short(const struct world *world, uint32_t id, const struct server *v)
+{
+    if (v->queued != 0)
+        return v->threads_busy >= threads_limit(world, id);
+    return v->usual.stomp &&
+           (v->stomp.inbound.waiting.count != 0 ||
+            (v->stomp.blocked_writes != 0 && v->stomp.outbound.waiting.count != 0));
+}
+
 static void hit(const struct world *world, struct server *v, enum server_wall wall, bool is)
 {
     if (is && v->wall_ns[wall] == 0)
@@ -54,7 +95,7 @@ void walls_settle(struct world *world, uint32_t id, struct server *v)
             v->connections >= parameter_get(world, id, SERVER_MAX_CONNECTIONS));
         hit(world, v, WALL_FILES, v->files_full != 0);
     }
-    if (v->queued == 0 || v->threads_busy < threads_limit(world, id))
+    if (!threads_are_short(world, id, v))
         v->pressed_ns = world->now_ns;
     else if (v->wall_ns[WALL_THREADS] == 0 && world->now_ns - v->pressed_ns >= SECOND_NS)
         v->wall_ns[WALL_THREADS] = v->pressed_ns + SECOND_NS;
@@ -92,8 +133,10 @@ static struct use use_of(const struct world *world, uint32_t id, enum server_wal
     case WALL_FILES:
         return (struct use){v->connections + FILES_OWN, parameter_get(world, id, SERVER_NOFILE),
                             UNIT_COUNT};
-    case WALL_THREADS:
-        return (struct use){v->threads_busy, threads_limit(world, id), UNIT_COUNT};
+    case WALL_THREADS: {
+        const struct thread_use threads = walls_critical_threads(world, id);
+        return (struct use){threads.busy, threads.limit, UNIT_COUNT};
+    }
     case WALL_CPU:
         return (struct use){cpu_share(world, id), 100 * PERCENT_ONE, UNIT_PERCENT};
     case WALL_GC:
@@ -124,11 +167,13 @@ void server_walls_of(const struct world *world, uint32_t id, struct server_walls
         return;
     const struct server *v = server_of(world, id);
     walls->loops = v->loop_count != 0;
+    const struct thread_use threads = walls_critical_threads(world, id);
+    walls->threads_setting = server_parameters[threads.parameter].name;
     walls->oom_killed = v->oom_killed != 0;
     walls->memory = walls->oom_killed ? v->memory_at_kill : resident_memory(v);
     for (enum server_wall wall = 0; wall < WALLS; wall++) {
         struct use use = use_of(world, id, wall);
-        bool full = wall == WALL_THREADS ? is_met(use, wall) && v->queued != 0
+        bool full = wall == WALL_THREADS ? is_met(use, wall) && threads.queued != 0
                     : wall == WALL_HEAP  ? is_met(use, wall) || v->heap.out != 0
                                          : is_met(use, wall);
         walls->of[wall] = (struct wall_use){use.used, use.limit, use.unit, full};
@@ -141,7 +186,7 @@ bool walls_full(const struct world *world, uint32_t id)
     const struct server *v = server_of(world, id);
     if (!component_at(world, id)->up)
         return false;
-    if (v->queued != 0 && world->now_ns - v->pressed_ns >= SECOND_NS)
+    if (walls_critical_threads(world, id).queued != 0 && world->now_ns - v->pressed_ns >= SECOND_NS)
         return true;
     for (enum server_wall wall = 0; wall < WALLS; wall++)
         if (wall != WALL_THREADS && is_met(use_of(world, id, wall), wall))
@@ -161,6 +206,14 @@ static const char *wall_name(const struct world *world, uint32_t id, enum server
         {"live heap (-Xmx)", "라이브 힙(-Xmx)"},
         {"host memory", "호스트 메모리"}};
     static const char *const loops[2] = {"event loops", "이벤트 루프"};
+    static const char *const stomp_pools[][2] = {
+        [THREAD_INBOUND] = {"STOMP handler threads (inbound_threads)",
+                            "STOMP 핸들러 스레드(inbound_threads)"},
+        [THREAD_OUTBOUND] = {"STOMP sender threads (outbound_threads)",
+                             "STOMP 전송 스레드(outbound_threads)"}};
+    const enum job_thread pool = walls_critical_threads(world, id).pool;
+    if (wall == WALL_THREADS && pool != THREAD_REQUEST)
+        return stomp_pools[pool][language];
     return wall == WALL_THREADS && server_of(world, id)->loop_count != 0 ? loops[language]
                                                                          : names[wall][language];
 }

@@ -87,7 +87,7 @@ static void app_head(const struct world *world, uint32_t id, struct text *text, 
     bool bad = shell_has_any(line.words, "Exception|rror|ERROR|ailed|imeout|efused|OOM|READONLY");
     shell_date(text, "%Y-%m-%dT%H:%M:%S", line.time_ns);
     SAY(text, ".{03}Z {5} ", N(line.time_ns / MS_NS % 1000), W(bad ? "ERROR" : "INFO"));
-    if (stack == STACK_TOMCAT || stack == STACK_NETTY || stack == STACK_WEBFLUX)
+    if (server_stack_is_tomcat(stack) || stack == STACK_NETTY || stack == STACK_WEBFLUX)
         SAY(text, "{} --- [{}] ", N(shell_pid_at(world, id, line.time_ns)),
             W(component_at(world, id)->name));
 }

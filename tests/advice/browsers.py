@@ -94,14 +94,17 @@ class Browsers:
 
     def create_frame(self, size: int) -> bytes:
         """Returns a new message of less than 64 KiB, which any user can send."""
-        payload = "".join(self._random.choices(string.ascii_lowercase, k=size)).encode()
+        return self.encode_frame("".join(self._random.choices(string.ascii_lowercase, k=size)).encode())
+
+    def encode_frame(self, payload: bytes) -> bytes:
         if self.compressed:
             deflater = zlib.compressobj(wbits=-zlib.MAX_WBITS)
             # RFC 7692 omits the four bytes that end a flush.
             payload = (deflater.compress(payload) + deflater.flush(zlib.Z_SYNC_FLUSH))[:-4]
         mask = self._random.randbytes(4)
         length = [MASKED | len(payload)] if len(payload) < LONG_LENGTH else [MASKED | LONG_LENGTH, *len(payload).to_bytes(2, "big")]
-        return bytes([self._first_byte(), *length, *mask, *(byte ^ mask[index % 4] for index, byte in enumerate(payload))])
+        masked = int.from_bytes(payload, "big") ^ int.from_bytes((mask * len(payload))[: len(payload)], "big")
+        return bytes([self._first_byte(), *length, *mask]) + masked.to_bytes(len(payload), "big")
 
     def receive_echo(self, user: socket.socket) -> None:
         first_byte, size = receive_exactly(user, 2)

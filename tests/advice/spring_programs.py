@@ -16,6 +16,10 @@ TOMCAT_JARS = r"tomcat-embed-\w+|spring-(webmvc|websocket)|spring-boot-(tomcat|s
 WEBFLUX_JARS = r"(netty|reactor-netty)-[\w-]+|reactor-core|reactive-streams|spring-webflux|spring-boot-(reactor|reactor-netty|netty|webflux|http-codec)"
 JDBC_JARS = r"spring-(jdbc|tx)|HikariCP|mysql-connector-j|spring-boot-(jdbc|sql|transaction|persistence)"
 R2DBC_JARS = r"spring-(r2dbc|tx)|r2dbc-\w+|reactor-pool|spring-boot-(r2dbc|sql|transaction|persistence)"
+STOMP_JARS = r"spring-messaging|jackson-[\w-]+|spring-boot-jackson"
+JPA_JARS = (r"spring-(orm|data-jpa|data-commons|aspects)|hibernate-[\w-]+|jakarta.(persistence|transaction|inject|xml.bind|activation)-api"
+            r"|jboss-logging|classmate|byte-buddy|antlr4-runtime|jandex|jaxb-\w+|txw2|istack-commons-runtime|aspectjweaver"
+            r"|spring-boot-(jpa|hibernate|data-jpa|data-commons)")
 # These options shorten the start, and change nothing that a connection allocates.
 QUICK_START = ("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")
 
@@ -38,14 +42,13 @@ class SpringProgram:
         return self.workspace.wait_for_output(self.process, rf"^reply {self._commands}: (.*)\n")[1]
 
 
-class EchoServer(SpringProgram):
-    """A Spring Boot application with a WebSocket at /chat, which sizes its thread pools for two cores."""
+class WebSocketServer(SpringProgram):
+    """A Spring Boot application with a WebSocket at /chat. It sizes its thread pools for two cores, unless `options` say otherwise."""
 
-    def __init__(self, workspace: Workspace, webflux: bool, options: Sequence[str], database_jars: str = "") -> None:
+    def __init__(self, workspace: Workspace, main: str, jars: str, options: Sequence[str]) -> None:
         self.port = workspace.port()
-        main, jars = ("WebFluxEcho", WEBFLUX_JARS) if webflux else ("TomcatEcho", TOMCAT_JARS)
         options = ["-XX:ActiveProcessorCount=2", "-XX:+ExitOnOutOfMemoryError", *options]
-        super().__init__(workspace, main, f"{jars}|{database_jars}", options, f"--server.address={LOOPBACK}", f"--server.port={self.port}")
+        super().__init__(workspace, main, jars, options, f"--server.address={LOOPBACK}", f"--server.port={self.port}")
         # The first reply comes when the server listens.
         self.set_wait(0)
 
@@ -59,3 +62,34 @@ class EchoServer(SpringProgram):
 
     def resident_bytes(self) -> int:
         return int(expect_match(r"^\d+ (\d+)", Path(f"/proc/{self.process.popen.pid}/statm").read_text())[1]) * os.sysconf("SC_PAGE_SIZE")
+
+    def cpu_seconds(self) -> float:
+        """Leaves out the JIT compilers, whose work ends after the warm-up."""
+        process = Path(f"/proc/{self.process.popen.pid}")
+        threads = [(task / "stat").read_text() for task in (process / "task").iterdir() if (task / "stat").exists()]
+
+        def ticks(stat: str) -> int:
+            return sum(map(int, stat.rpartition(")")[2].split()[11:13]))
+
+        compilers = sum(ticks(stat) for stat in threads if "Compiler" in stat)
+        return (ticks((process / "stat").read_text()) - compilers) / os.sysconf("SC_CLK_TCK")
+
+
+class EchoServer(WebSocketServer):
+    def __init__(self, workspace: Workspace, webflux: bool, options: Sequence[str], database_jars: str = "") -> None:
+        main, jars = ("WebFluxEcho", WEBFLUX_JARS) if webflux else ("TomcatEcho", TOMCAT_JARS)
+        super().__init__(workspace, main, f"{jars}|{database_jars}", options)
+
+
+class StompServer(WebSocketServer):
+    """A STOMP chat that saves its messages with JPA, in a new database on the MySQL server at `mysql_port`."""
+
+    def __init__(self, workspace: Workspace, mysql_port: int, database: str, options: Sequence[str]) -> None:
+        url = f"jdbc:mysql://{LOOPBACK}:{mysql_port}/{database}?sslMode=DISABLED"
+        # A compiler thread that ends would take its CPU time out of what cpu_seconds() subtracts.
+        options = ["-XX:-UseDynamicNumberOfCompilerThreads", f"-Dspring.datasource.url={url}", "-Dspring.datasource.username=root",
+                   "-Dspring.jpa.hibernate.ddl-auto=create", *options]
+        super().__init__(workspace, "StompChat", "|".join([TOMCAT_JARS, STOMP_JARS, JDBC_JARS, JPA_JARS]), options)
+
+    def gauge(self, name: str) -> int:
+        return int(self.command(name))

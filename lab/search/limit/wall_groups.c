@@ -4,7 +4,7 @@
 
 #include "sim/machine/machine.h"
 #include "sim/net/sql.h"
-#include "sim/server/server.h"
+#include "sim/server/http/calls.h"
 #include "sim/walls.h"
 
 #include <stdlib.h>
@@ -96,9 +96,13 @@ static bool value_now(const struct wall_groups *groups, uint32_t id, const char 
         }
     }
     uint64_t value = parameter_get(groups->world, id, (unsigned)row);
-    if (kind == &server_kind && row == SERVER_LOOPS) {
-        uint32_t host = component_at(groups->world, id)->machine;
-        value = server_loop_count(value, parameter_get(groups->world, host, MACHINE_CORES));
+    if (kind == &server_kind) {
+        const uint64_t cores =
+            parameter_get(groups->world, component_at(groups->world, id)->machine, MACHINE_CORES);
+        if (row == SERVER_LOOPS)
+            value = server_loop_count(value, cores);
+        else if (row == SERVER_INBOUND_THREADS || row == SERVER_OUTBOUND_THREADS)
+            value = server_stomp_thread_count(value, cores);
     }
     parameter_add(to, groups->world, &kind->parameters[row], value);
     return !to->cut;

@@ -16,6 +16,11 @@ static bool has_threads(const struct world *world, uint32_t id)
     return !has_loops(world, id);
 }
 
+static bool has_stomp(const struct world *world, uint32_t id)
+{
+    return parameter_is_set_to(world, id, "stack", "stomp");
+}
+
 static bool is_database(const struct world *world, uint32_t id)
 {
     return sql_is_database(component_at(world, id)->kind);
@@ -122,6 +127,12 @@ const struct wall_row wall_rows[] = {
     {KIND_NONE, "max_connections", 4, 1, .hint = HINT_HARD, .counts = is_database, .words = CONNECTIONS},
     {KIND_PGBOUNCER, "max_client_conn", 4, 1, .hint = HINT_HARD, .words = CONNECTIONS},
     {KIND_SERVER, "maxThreads", 2, 1, .hint = HINT_SOFT, .counts = has_threads, .words = THREADS},
+    {KIND_SERVER, "broker_cache_limit", 100, 1, .counts = has_stomp,
+     .words = {"the broker's cache of rooms in {0}", "{0}의 브로커 채팅방 캐시"}},
+    {KIND_SERVER, "inbound_threads", 2, 1, .hint = HINT_SOFT, .counts = has_stomp,
+     .words = {"the STOMP handler threads of {0}", "{0}의 STOMP 핸들러 스레드"}},
+    {KIND_SERVER, "outbound_threads", 2, 1, .hint = HINT_SOFT, .counts = has_stomp,
+     .words = {"the STOMP sender threads of {0}", "{0}의 STOMP 전송 스레드"}},
     {KIND_SERVER, "loops", 2, 1, .hint = HINT_SOFT, .counts = has_loops,
      .words = {"event loops of {0}", "{0}의 이벤트 루프"}},
     {KIND_WORKER, "threads", 2, 1, .hint = HINT_SOFT, .counts = has_worker_threads, .words = THREADS},

@@ -28,7 +28,7 @@ enum {
 
 static bool deflate_has_heap_buffers(const struct world *world, uint32_t server)
 {
-    return parameter_get(world, server, SERVER_STACK) == STACK_TOMCAT;
+    return server_stack_is_tomcat(parameter_get(world, server, SERVER_STACK));
 }
 
 uint64_t deflate_native_bytes(const struct channel *channel)
@@ -48,6 +48,8 @@ uint64_t deflate_native_bytes(const struct channel *channel)
 uint32_t deflate_open(struct world *world, uint32_t server, struct channel *channel)
 {
     channel->flags |= CHANNEL_DEFLATE;
+    if ((channel->flags & CHANNEL_LONG_CHAT) != 0)
+        channel->deflate = (struct deflate_streams){ZLIB_DEFLATER_WINDOW_BYTES, ZLIB_WINDOW_BYTES};
     server_of(world, server)->native_bytes += deflate_native_bytes(channel);
     return deflate_has_heap_buffers(world, server) ? TOMCAT_DEFLATE_HEAP_BYTES : 0;
 }

@@ -1,6 +1,6 @@
 /*
- * The memory that permessage-deflate (RFC 7692) costs a server.  Frames keep their size and their
- * CPU time, because simulated messages have no content to compress.
+ * The memory that permessage-deflate (RFC 7692) costs a server.  Frames keep their size, because
+ * simulated messages have no content to compress.  fanout.c charges the CPU time.
  */
 #ifndef SIM_SERVER_CHAT_DEFLATE_H
 #define SIM_SERVER_CHAT_DEFLATE_H

@@ -37,8 +37,9 @@ uint64_t fanout_slice(const struct world *world, uint32_t id, uint32_t job)
 {
     const struct server *v = server_of(world, id);
     struct job *j = job_at(world, v, job);
-    uint32_t there = 0;
-    j->until = j->room.count - j->at > SLICE ? j->at + SLICE : j->room.count;
+    const uint64_t deflate_ns = parameter_get(world, id, SERVER_DEFLATE_COST);
+    uint32_t there = 0, compressed = 0;
+    j->until = job_end(j) - j->at > SLICE ? j->at + SLICE : job_end(j);
     for (uint32_t i = j->at; i < j->until; i++) {
         uint32_t channel = room_channel(world, v, j->audience, j->room.first + i);
         if (channel == 0)
@@ -46,8 +47,15 @@ uint64_t fanout_slice(const struct world *world, uint32_t id, uint32_t job)
         ask_channel(world, v, channel);
         there++;
     }
-    uint64_t cost_ns = there * parameter_get(world, id, SERVER_DELIVERY_COST);
-    return j->at == 0 ? cost_ns + parameter_get(world, id, SERVER_MESSAGE_COST) : cost_ns;
+    for (uint32_t i = j->at; deflate_ns != 0 && i < j->until; i++) {
+        uint32_t channel = room_channel(world, v, j->audience, j->room.first + i);
+        compressed += channel != 0 && (channel_at(world, v, channel)->flags & CHANNEL_DEFLATE) != 0;
+    }
+    uint64_t cost_ns =
+        there * parameter_get(world, id, SERVER_DELIVERY_COST) + compressed * deflate_ns;
+    return j->at == 0 && j->thread != THREAD_OUTBOUND
+               ? cost_ns + parameter_get(world, id, SERVER_MESSAGE_COST)
+               : cost_ns;
 }
 
 /* --- what is kept --------------------------------------------------------------------------- */
@@ -192,6 +200,11 @@ static bool write_to(struct world *world, uint32_t id, uint32_t job, uint32_t ch
         frame_over(world, job_at(world, v, job), s);
         return true;
     }
+    if ((s->flags & CHANNEL_STOMP) != 0) {
+        frame_over(world, job_at(world, v, job), s);
+        keep(world, id, channel, &frame);
+        return stomp_session_buffered(world, id, job, channel);
+    }
     enum server_slow slow = (enum server_slow)parameter_get(world, id, SERVER_SLOW_CONSUMER);
     if (slow == SERVER_SLOW_BLOCK && s->kept.first == 0) {
         job_blocks(world, id, job, channel);
@@ -208,11 +221,12 @@ static void fanout_over(struct world *world, uint32_t id, uint32_t job)
 {
     struct server *v = server_of(world, id);
     const struct job *j = job_at(world, v, job);
-    histogram_record(&world->region, &v->latency, world->now_ns - j->since_ns);
+    if (j->end == 0)
+        histogram_record(&world->region, &v->latency, world->now_ns - j->since_ns);
     work_over(world, id, job);
 }
 
-static void next_slice(struct world *world, uint32_t id, uint32_t job)
+void fanout_start_slice(struct world *world, uint32_t id, uint32_t job)
 {
     struct payload payload = {.u32 = {job}};
     job_at(world, server_of(world, id), job)->state = JOB_WORKS;
@@ -248,6 +262,10 @@ void fanout_write(struct world *world, uint32_t id, uint32_t job)
 {
     struct server *v = server_of(world, id);
     struct job *j = job_at(world, v, job);
+    if (v->usual.stomp && j->thread != THREAD_OUTBOUND) {
+        stomp_broadcast(world, id, job);
+        return;
+    }
     j->state = JOB_WRITES;
     ask_connections(world, v, j);
     for (; j->at < j->until; j->at++) {
@@ -257,8 +275,8 @@ void fanout_write(struct world *world, uint32_t id, uint32_t job)
         if (channel == 0)
             reader_missing(world, id, job);
     }
-    if (j->at < j->room.count)
-        next_slice(world, id, job);
+    if (j->at < job_end(j))
+        fanout_start_slice(world, id, job);
     else
         fanout_over(world, id, job);
 }
@@ -301,8 +319,14 @@ static void kept_leave(struct world *world, uint32_t id, uint32_t channel)
 void fanout_writable(struct world *world, uint32_t id, uint32_t channel)
 {
     struct server *v = server_of(world, id);
+    const uint32_t kept_before = v->kept_count;
     if ((channel_at(world, v, channel)->flags & CHANNEL_FULL) == 0)
         kept_leave(world, id, channel);
+    if ((channel_at(world, v, channel)->flags & CHANNEL_STOMP) != 0) {
+        if (v->kept_count != kept_before)
+            stomp_session_flushed(world, id, channel);
+        return;
+    }
     for (;;) {
         const struct channel *s = channel_at(world, v, channel);
         uint32_t job = s->writing.jobs.first;
@@ -323,6 +347,8 @@ void fanout_stuck(struct world *world, uint32_t id, uint32_t job)
     j->event = 0;
     if (server_stands(world, id))
         server_of(world, id)->late++;
+    else if (j->type == WS_DELIVERY)
+        stomp_session_write_timed_out(world, id, job);
     else
         fanout_close_slow(world, id, j->blocks);
 }
@@ -336,6 +362,8 @@ void fanout_forget(struct world *world, uint32_t id, uint32_t channel)
         deliveries_missed(world, kept_at(world, v, s->kept.first)->who.client, why, 1);
         kept_pop(world, v, s);
     }
+    if ((s->flags & CHANNEL_STOMP) != 0)
+        stomp_session_closed(world, id, channel);
     while (channel_at(world, v, channel)->writing.jobs.first != 0) {
         uint32_t job = channel_at(world, v, channel)->writing.jobs.first;
         const struct job *j = job_at(world, v, job);
@@ -360,7 +388,7 @@ void fanout_end(struct world *world, uint32_t id)
         if (j->post != 0)
             post_drop(world, j->post);
         else if (j->type == WS_TEXT)
-            deliveries_missed(world, j->who.client, MISSED_SERVER, j->room.count - j->at);
+            deliveries_missed(world, j->who.client, MISSED_SERVER, job_end(j) - j->at);
     }
     for (uint32_t i = 1; i <= v->channels.used; i++)
         for (uint32_t at = channel_at(world, v, i)->kept.first; at != 0;
@@ -379,7 +407,7 @@ uint64_t server_deliveries(const struct world *world, uint32_t id, uint32_t clie
         const struct job *j = job_at(world, v, i);
         if (j->state != 0 && j->type == WS_TEXT && j->post == 0 &&
             ws_client_of(world, j->who.client) == client)
-            count += j->room.count - j->at;
+            count += job_end(j) - j->at;
     }
     for (uint32_t i = 1; i <= v->channels.used; i++)
         for (uint32_t at = channel_at(world, v, i)->kept.first; at != 0;

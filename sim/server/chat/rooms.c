@@ -124,7 +124,7 @@ void server_holds(const struct world *world, uint32_t id, uint32_t client, uint6
         if (j->state == 0 || j->type != WS_TEXT || j->post != 0 || j->audience != row ||
             j->number != number)
             continue;
-        for (uint32_t at = j->at; at < room.count; at++)
+        for (uint32_t at = j->at; at < room.count && (j->end == 0 || at < j->end); at++)
             waits[at] = true;
     }
     for (uint32_t i = 0; i < room.count && row != 0; i++) {

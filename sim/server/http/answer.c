@@ -11,7 +11,7 @@ static bool has_requests_left(const struct world *world, uint32_t id, const stru
 {
     return s->requests < parameter_get(world, id, SERVER_KEEPALIVE_REQUESTS) ||
            ((s->flags & CHANNEL_STREAMS) != 0 &&
-            parameter_get(world, id, SERVER_STACK) == STACK_TOMCAT);
+            server_stack_is_tomcat(parameter_get(world, id, SERVER_STACK)));
 }
 
 /* Which of the connection's ends is it?  The request's word, and the server's own limits. */
@@ -33,8 +33,8 @@ static bool is_position(const struct job *j)
 /* TRUTH ws.handshake.bytes: Tomcat's has a Date. */
 static uint64_t switched_bytes(const struct world *world, uint32_t id)
 {
-    return parameter_get(world, id, SERVER_STACK) == STACK_TOMCAT ? WS_SWITCHED_DATE_BYTES
-                                                                  : WS_SWITCHED_BYTES;
+    return server_stack_is_tomcat(parameter_get(world, id, SERVER_STACK)) ? WS_SWITCHED_DATE_BYTES
+                                                                          : WS_SWITCHED_BYTES;
 }
 
 static uint16_t piece_type(const struct job *j)
@@ -190,6 +190,8 @@ COLD static bool answer_piece(struct world *world, uint32_t id, uint32_t channel
     http_set_failure(&piece, j->failure);
     if (piece.type == POSITION)
         piece.position.move_ns = j->body;
+    if (piece.type == WS_SWITCHED && job_opens_stomp(v, j))
+        piece.flags |= WS_FLAG_STOMP;
     bool sent =
         closes ? send_last(world, id, s, &piece) : socket_send(world, s->socket, id, &piece);
     if (!sent)

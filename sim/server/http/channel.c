@@ -208,9 +208,16 @@ COLD void channel_upgrade(struct world *world, uint32_t id, uint32_t channel, ui
     struct ws_who who = j->who;
     struct channel *s = channel_at(world, server_of(world, id), channel);
     s->flags |= CHANNEL_WS;
+    if ((j->flags & WS_FLAG_LONG_CHAT) != 0)
+        s->flags |= CHANNEL_LONG_CHAT;
     s->heard_ns = world->now_ns;
     channel_allocate_websocket(world, id, s, (j->flags & WS_FLAG_DEFLATE) != 0);
-    room_join(world, id, channel, who);
+    if ((s->flags & CHANNEL_LONG_CHAT) != 0)
+        heap_touch_steady_state(world, id);
+    if (job_opens_stomp(server_of(world, id), j))
+        s->flags |= CHANNEL_STOMP;
+    else
+        room_join(world, id, channel, who);
     ping_begin(world, id, channel);
     if (j->every_ns != 0)
         position_follow(world, id, channel, j);
@@ -233,7 +240,8 @@ static void channel_frame(struct world *world, uint32_t id, uint32_t channel,
     s->heard_ns = world->now_ns;
     if ((s->flags & CHANNEL_DEFLATE) != 0 && (frame->type == WS_TEXT || frame->type == WS_CATCH_UP))
         deflate_received(world, id, s, frame->bytes);
-    if (frame->type == WS_TEXT || frame->type == WS_PONG || frame->type == WS_CATCH_UP)
+    if (frame->type == WS_TEXT || frame->type == WS_PONG || frame->type == WS_CATCH_UP ||
+        frame->type == WS_CONNECT)
         work_request(world, id, channel, frame);
     else
         channel_goodbye(world, id, channel);
@@ -265,7 +273,7 @@ COLD static void channel_message(struct world *world, uint32_t id, uint32_t chan
 static bool channel_reads(const struct channel *s)
 {
     return s->socket != 0 && (s->flags & CHANNEL_LAST) == 0 &&
-           (s->jobs == 0 || (s->flags & CHANNEL_STREAMS) != 0);
+           (s->jobs == 0 || (s->flags & (CHANNEL_STREAMS | CHANNEL_STOMP)) != 0);
 }
 
 void channel_settle(struct world *world, uint32_t id, uint32_t channel)
@@ -290,7 +298,8 @@ void channel_settle(struct world *world, uint32_t id, uint32_t channel)
             work_request(world, id, channel, &message);
         else
             channel_message(world, id, channel, &message);
-    if ((s->flags & CHANNEL_ENDED) != 0 && channel_reads(s) && s->jobs == 0)
+    if ((s->flags & CHANNEL_ENDED) != 0 && channel_reads(s) &&
+        (s->jobs == 0 || (s->flags & CHANNEL_STOMP) != 0))
         channel_close(world, id, channel);
     else if (v->draining != 0)
         lifetime_leave(world, id, channel);

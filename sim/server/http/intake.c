@@ -38,6 +38,10 @@ COLD static void frame_got(struct world *world, uint32_t id, struct job *j,
 {
     if (world->history != 0)
         catch_up_frame_read(world, id, j, message);
+    if (message->type == WS_CONNECT) {
+        j->who = message->ws.who;
+        j->room = (struct ws_room){message->ws.room.first, 1}; /* It gets one reply. */
+    }
     if (message->type != WS_TEXT)
         return;
     j->number = message->ws.number;
@@ -91,10 +95,15 @@ void work_request(struct world *world, uint32_t id, uint32_t channel, const stru
     channel_busy(world, id, channel);
     s->jobs++;
     bool frame = (s->flags & CHANNEL_WS) != 0;
-    if (frame)
+    if (frame) {
         frame_got(world, id, j, request);
-    else
+        if ((s->flags & CHANNEL_STOMP) != 0) {
+            stomp_receive(world, id, job);
+            return;
+        }
+    } else {
         request_got(world, id, j, s, request);
+    }
     if (!frame && work_is_full(world, id, s)) {
         refuse(world, id, job);
         return;

@@ -34,13 +34,14 @@ static void loops_read(const struct world *world, const struct server *v,
     }
 }
 
-static void threads_read(const struct world *world, const struct server *v, uint64_t threads,
+static void threads_read(const struct world *world, const struct server *v, struct thread_use use,
                          struct server_lanes *lanes)
 {
+    const uint64_t threads = use.limit == UINT64_MAX ? v->connections : use.limit;
     uint64_t busy = 0;
-    for (uint32_t i = 1; i <= v->jobs.used && busy < v->threads_busy; i++) {
+    for (uint32_t i = 1; i <= v->jobs.used && busy < use.busy; i++) {
         const struct job *j = job_at(world, v, i);
-        if (j->state == 0 || !j->thread)
+        if (j->state == 0 || j->thread != use.pool)
             continue;
         put(lanes, lane_of(j));
         busy++;
@@ -71,11 +72,7 @@ void server_lanes_read(const struct world *world, uint32_t id, struct server_lan
     if (parameter_get(world, id, SERVER_MODEL) == SERVER_EVENTLOOP)
         loops_read(world, v, lanes);
     else
-        threads_read(world, v,
-                     parameter_get(world, id, SERVER_CONNECTION_THREADS) != 0
-                         ? v->connections
-                         : parameter_get(world, id, SERVER_MAX_THREADS),
-                     lanes);
+        threads_read(world, v, walls_critical_threads(world, id), lanes);
     if (heap_stands(&v->heap))
         all_stand(lanes, v->heap.out != 0 ? LANE_DEAD : LANE_COLLECTS);
     for (unsigned i = 0; i < LANE_KINDS; i++)

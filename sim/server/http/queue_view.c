@@ -10,7 +10,7 @@ void queue_view_take(const struct world *world, uint32_t server, struct queue_vi
     *view = (struct queue_view){0};
     for (uint32_t i = 1; i <= v->jobs.used && unseen > 0; i++) {
         const struct job *j = job_at(world, v, i);
-        if (j->state == 0 || (j->state != JOB_WAITING && !j->thread))
+        if (j->state == 0 || (j->state != JOB_WAITING && j->thread != THREAD_REQUEST))
             continue;
         unseen--;
         if (j->type != HTTP_REQUEST || j->channel == 0)

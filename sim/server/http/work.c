@@ -75,7 +75,7 @@ void work_end(struct world *world, uint32_t id)
 
 static inline void thread_take(struct world *world, struct server *v, uint32_t job)
 {
-    job_at(world, v, job)->thread = 1;
+    job_at(world, v, job)->thread = THREAD_REQUEST;
     busy_time_set(&v->thread_time, world->now_ns, ++v->threads_busy);
     if (v->threads_made < v->threads_busy)
         v->threads_made = v->threads_busy;
@@ -85,9 +85,12 @@ static inline void thread_take(struct world *world, struct server *v, uint32_t j
 
 static inline void thread_give(struct world *world, struct server *v, uint32_t job)
 {
-    if (job_at(world, v, job)->thread == 0)
+    if (job_at(world, v, job)->thread != THREAD_REQUEST) {
+        if (job_at(world, v, job)->thread != THREAD_NONE)
+            stomp_release_thread(world, &v->stomp, job_at(world, v, job));
         return;
-    job_at(world, v, job)->thread = 0;
+    }
+    job_at(world, v, job)->thread = THREAD_NONE;
     busy_time_set(&v->thread_time, world->now_ns, --v->threads_busy);
     if (is_eventloop(v))
         loop_of(world, v, channel_of(world, v, job))->busy = 0;
@@ -120,9 +123,12 @@ HOT uint64_t job_cost(struct world *world, uint32_t id, uint32_t job)
     case WS_TEXT:
         if (job_at(world, server_of(world, id), job)->post != 0)
             return parameter_get(world, id, SERVER_MESSAGE_COST);
+        /* fall through */
+    case RESP_PUSHED:                          /* from the bus */
+        if (server_of(world, id)->usual.stomp) /* The outbound pool pays for the deliveries. */
+            return parameter_get(world, id, SERVER_MESSAGE_COST);
         return fanout_slice(world, id, job);
-    case RESP_PUSHED: /* from the bus */
-        return fanout_slice(world, id, job);
+    case WS_CONNECT:
     case WS_PONG:
     case WS_CATCH_UP:
         return parameter_get(world, id, SERVER_MESSAGE_COST);
@@ -226,16 +232,10 @@ COLD static bool visitor_known(struct world *world, uint32_t id, uint32_t job)
     return status == 200;
 }
 
-static void job_start(struct world *world, uint32_t id, uint32_t job)
+void work_run(struct world *world, uint32_t id, uint32_t job)
 {
     struct server *v = server_of(world, id);
     struct job *j = job_at(world, v, job);
-    thread_take(world, v, job);
-    if (j->state == JOB_BACK) {
-        job_goes_on(world, id, job, j->status);
-        return;
-    }
-    v->queued--;
     j->state = JOB_WORKS;
     j->worked = 1;
     j->heap_bytes = j->type == WS_PONG ? 0 : heap_work(world, id);
@@ -243,6 +243,19 @@ static void job_start(struct world *world, uint32_t id, uint32_t job)
         return; /* an OutOfMemoryError follows */
     if (!v->usual.sessions || visitor_known(world, id, job))
         job_work(world, id, job);
+}
+
+static void job_start(struct world *world, uint32_t id, uint32_t job)
+{
+    struct server *v = server_of(world, id);
+    const struct job *j = job_at(world, v, job);
+    thread_take(world, v, job);
+    if (j->state == JOB_BACK) {
+        job_goes_on(world, id, job, j->status);
+        return;
+    }
+    v->queued--;
+    work_run(world, id, job);
 }
 
 COLD static bool settle_loops(struct world *world, uint32_t id)
@@ -358,7 +371,12 @@ void work_worked(struct world *world, uint32_t id, uint32_t job)
         catch_up_worked(world, id, job);
         return;
     }
-    if (j->type == RESP_PUSHED || (j->type == WS_TEXT && j->at != 0)) {
+    if (j->type == WS_CONNECT) {
+        stomp_queue_outbound(world, id, job);
+        return;
+    }
+    if (j->type == RESP_PUSHED ||
+        (j->type == WS_TEXT && (j->at != 0 || j->thread == THREAD_OUTBOUND))) {
         /* It has been outside before its first slice. */
         fanout_write(world, id, job);
         return;
@@ -424,6 +442,16 @@ void work_thaw(struct world *world, uint32_t id)
 void work_park(struct world *world, uint32_t id, uint32_t job)
 {
     thread_give(world, server_of(world, id), job);
+}
+
+void work_release_thread(struct world *world, uint32_t id, uint32_t job)
+{
+    struct job *j = job_at(world, server_of(world, id), job);
+    heap_worked(world, id, j->heap_bytes);
+    j->heap_bytes = 0;
+    thread_give(world, server_of(world, id), job);
+    pools_end_view(world, id, job);
+    subscription_goes_on(world, id, job);
 }
 
 void work_over(struct world *world, uint32_t id, uint32_t job)

@@ -117,6 +117,14 @@ uint64_t gc_room(const struct world *world, uint32_t id, const struct heap *heap
     return generations_room(heap, collector, &spaces);
 }
 
+uint64_t gc_steady_state_bytes(enum collector collector, uint64_t size, uint64_t live)
+{
+    if (collector != GC_G1)
+        return min_u64(size, live + gc_spaces(collector, size).eden);
+    const uint64_t before_collection = live + above(size, live) * G1_ROOM_PERCENT / 100;
+    return min_u64(size, max_u64(before_collection, live * 100 / (100 - G1_MIN_FREE_PERCENT)));
+}
+
 static void g1_done(struct heap *heap)
 {
     heap->used = heap_live(heap);

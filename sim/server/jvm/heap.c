@@ -79,6 +79,15 @@ void heap_add_garbage(struct world *world, uint32_t id, uint64_t bytes)
     allocate(world, id, bytes);
 }
 
+void heap_touch_steady_state(struct world *world, uint32_t id)
+{
+    struct heap *heap = heap_of(world, id);
+    heap->touched =
+        max_u64(heap->touched,
+                gc_steady_state_bytes(collector_of(world, id),
+                                      parameter_get(world, id, SERVER_HEAP), heap_live(heap)));
+}
+
 /* --- the process ---------------------------------------------------------------------------- */
 
 void heap_start(struct world *world, uint32_t id)

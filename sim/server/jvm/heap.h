@@ -78,6 +78,9 @@ void heap_worked(struct world *world, uint32_t server, uint32_t bytes);
 /* Allocates bytes that replace as many live ones, so only the garbage grows. */
 void heap_add_garbage(struct world *world, uint32_t server, uint64_t bytes);
 
+/* Makes as much of the heap resident as a long run with the current live data would. */
+void heap_touch_steady_state(struct world *world, uint32_t server);
+
 /* Do its threads stand still, for a collection or for good after an OutOfMemoryError? */
 static inline bool heap_stands(const struct heap *heap)
 {
@@ -115,6 +118,8 @@ struct gc_spaces {
 struct gc_spaces gc_spaces(enum collector collector, uint64_t size);
 /* The most live bytes that the collector can hold in a heap of this size. */
 uint64_t gc_most(enum collector collector, uint64_t size);
+/* Returns the most bytes that allocation touches in time, while `live` bytes stay live. */
+uint64_t gc_steady_state_bytes(enum collector collector, uint64_t size, uint64_t live);
 /* The room of an empty heap. */
 uint64_t gc_room(const struct world *world, uint32_t server, const struct heap *heap);
 /* G1's regions are of this size: about 2048 in a heap (G1HeapRegion::setup_heap_region_size). */

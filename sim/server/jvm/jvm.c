@@ -127,12 +127,29 @@ static void pool_add(const struct world *world, uint32_t id, struct dump *dump)
     dump->name = own ? "connection-" : "http-nio-80-exec-";
     for (uint32_t job = 1; job <= v->jobs.used; job++) {
         const struct job *j = job_at(world, v, job);
-        if (j->state != 0 && j->thread != 0)
+        if (j->state != 0 && j->thread == THREAD_REQUEST)
             thread_add(dump, ++number,
                        j->state == JOB_CALLS ? calling_stack(world, id, j) : stack_of(j));
     }
     while (number < all)
         thread_add(dump, ++number, own ? &reads : &idle_stack);
+}
+
+static void stomp_pool_add(const struct world *world, uint32_t id, enum job_thread pool,
+                           struct dump *dump)
+{
+    const struct server *v = server_of(world, id);
+    const bool is_inbound = pool == THREAD_INBOUND;
+    uint64_t number = 0;
+    dump->name = is_inbound ? "clientInboundChannel-" : "clientOutboundChannel-";
+    for (uint32_t job = 1; job <= v->jobs.used; job++) {
+        const struct job *j = job_at(world, v, job);
+        if (j->state != 0 && j->thread == pool)
+            thread_add(dump, ++number,
+                       j->state == JOB_CALLS ? calling_stack(world, id, j) : stack_of(j));
+    }
+    while (number < (is_inbound ? v->stomp.inbound.started : v->stomp.outbound.started))
+        thread_add(dump, ++number, &idle_stack);
 }
 
 static void jstack(const struct world *world, uint32_t id, struct text *text)
@@ -142,6 +159,8 @@ static void jstack(const struct world *world, uint32_t id, struct text *text)
     text_add(text,
              "Full thread dump OpenJDK 64-Bit Server VM (17.0.15+6 mixed mode, sharing):\n\n");
     acceptor_add(world, id, &dump);
+    stomp_pool_add(world, id, THREAD_INBOUND, &dump);
+    stomp_pool_add(world, id, THREAD_OUTBOUND, &dump);
     bool is_webflux = parameter_get(world, id, SERVER_STACK) == STACK_WEBFLUX;
     if (v->loop_count != 0)
         loops_add(world, v, is_webflux ? "reactor-http-nio-" : "nioEventLoopGroup-3-", &dump);

@@ -21,7 +21,8 @@ uint64_t resident_threads(const struct world *world, uint32_t id)
 
 struct server_memory resident_memory(const struct server *v)
 {
-    const uint64_t buffered = v->kept_bytes + (uint64_t)v->kept_count * KEPT_BYTES;
+    const uint64_t buffered =
+        v->stomp.queued_bytes + v->kept_bytes + (uint64_t)v->kept_count * KEPT_BYTES;
     return (struct server_memory){.connections = v->connections,
                                   .connection_heap = v->heap.kept - v->heap.base - buffered,
                                   .heap_live = heap_live(&v->heap),
@@ -32,7 +33,8 @@ struct server_memory resident_memory(const struct server *v)
 void resident_settle(struct world *world, uint32_t id, struct server *v)
 {
     uint64_t wanted = v->usual.base_memory + v->heap.touched + v->native_bytes +
-                      threads_of(v) * v->usual.thread_memory;
+                      (threads_of(v) + v->stomp.inbound.started + v->stomp.outbound.started) *
+                          v->usual.thread_memory;
     uint64_t held = v->resident;
     v->resident = wanted;
     if (wanted < held)

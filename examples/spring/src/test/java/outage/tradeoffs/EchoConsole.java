@@ -2,7 +2,10 @@ package outage.tradeoffs;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryType;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Scanner;
+import java.util.function.LongSupplier;
 
 /**
  * Controls an echo server through its standard input, which still works when the server accepts no more connections.
@@ -20,13 +23,18 @@ final class EchoConsole {
     }
 
     static void run() {
+        run(Map.of());
+    }
+
+    /** Each name in {@code gauges} is a further command, which replies with that gauge's value. */
+    static void run(Map<String, LongSupplier> gauges) {
         Scanner input = new Scanner(System.in);
         for (int number = 1; input.hasNext(); number++) {
             String command = input.next();
             long result = switch (command) {
                 case "heap" -> measureLiveHeap();
                 case "wait" -> waitMillis = input.nextLong();
-                default -> throw new IllegalArgumentException("unknown command: " + command);
+                default -> Objects.requireNonNull(gauges.get(command), "unknown command: " + command).getAsLong();
             };
             System.out.println("reply " + number + ": " + result);
         }

@@ -1,0 +1,6 @@
+package outage.tradeoffs;
+
+import org.springframework.data.jpa.repository.JpaRepository;
+
+interface ChatMessages extends JpaRepository<ChatMessage, Long> {
+}
