@@ -128,6 +128,8 @@ static COLD void applied(struct world *world, uint32_t id, uint32_t position)
         break;
     case OP_EXEC:
     case OP_NONE:
+    case OP_RANGE:
+    case OP_OVERWRITES:
         break;
     }
     if (store_at(world, id)->visitors.awaited.rows.count != 0 && entry.op != OP_FLUSH &&
@@ -151,7 +153,10 @@ void change_take(struct world *world, uint32_t id, uint32_t position)
     const struct journal_entry *entry = journal_entry(world, position);
     uint32_t write = entry->write;
     journal_take(world, id, position);
-    applied(world, id, position);
+    if (entry->op == OP_OVERWRITES)
+        overwrites_apply(world, id, entry->key);
+    else
+        applied(world, id, position);
     if (write != 0)
         trace(world, id, TRACE_WRITE_REPLICATED, write, position);
     aof_feed(world, id, position);
@@ -329,7 +334,7 @@ uint32_t change_delete(struct world *world, uint32_t id, uint32_t key, uint32_t 
                        enum journal_op op, uint16_t flags)
 {
     struct store *store = store_at(world, id);
-    const struct key_row *row = key_row(world, &store->keys, key);
+    const struct key_row *row = key_find(world, &store->keys, key);
     if (row == NULL || row->holds == 0)
         return 0;
     if (op == OP_EXPIRED && world->outside != NULL && world->outside->watch != NULL)
@@ -387,7 +392,7 @@ void change_flush(struct world *world, uint32_t id, uint32_t database)
 struct key_row *change_lookup(struct world *world, uint32_t id, uint32_t key)
 {
     struct store *store = store_at(world, id);
-    struct key_row *row = key_row(world, &store->keys, key);
+    struct key_row *row = key_find(world, &store->keys, key);
     if (row == NULL || row->holds == 0)
         return NULL;
     uint64_t expire_ms = key_expire_ms(world, &store->keys, row);

@@ -119,8 +119,8 @@ static struct message run_on_key(struct world *world, uint32_t id, const struct 
 {
     enum resp_type type = (enum resp_type)request->type;
     uint64_t number = request->command.key;
-    uint32_t key =
-        number < KEY_NUMBERED_MAX ? (uint32_t)number : key_named(world, number, type != RESP_GET);
+    uint32_t key = key_is_numbered(world, number) ? (uint32_t)number
+                                                  : key_named(world, number, type != RESP_GET);
     switch (type) {
     case RESP_SET:
         return run_set(world, id, request, key);

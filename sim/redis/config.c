@@ -7,10 +7,9 @@
 #include "sim/redis/real_names.h"
 #include "sim/redis/query/scripts.h"
 
-/* config-file is an argument of redis-server, not a setting in redis.conf. */
 static bool is_setting(int place)
 {
-    return place >= 0 && place != STORE_CONFIG_FILE;
+    return place >= 0 && store_is_redis_setting((unsigned)place);
 }
 
 static int setting_find(const char *name)

@@ -77,7 +77,7 @@ static void line_add(const struct world *world, uint32_t id, unsigned place, str
     const struct parameter *row = &store_parameters[place];
     const char *value = row->unit == UNIT_TEXT ? string_at(world, (ref)file[place]) : "";
     text_clear(line);
-    if (place == STORE_CONFIG_FILE || place == STORE_RDB_KEY_SAVE_DELAY ||
+    if (!store_is_redis_setting(place) || place == STORE_RDB_KEY_SAVE_DELAY ||
         (place == STORE_REPLICAOF && value[0] == '\0'))
         return;
     text_printf(line, "%s ", row->name);

@@ -46,10 +46,9 @@ static bool is_volatile(uint64_t policy)
            policy == POLICY_VOLATILE_RANDOM || policy == POLICY_VOLATILE_TTL;
 }
 
-static bool may_go(const struct world *world, const struct store *store, uint32_t key,
-                   uint64_t policy)
+static bool may_go(struct world *world, struct store *store, uint32_t key, uint64_t policy)
 {
-    const struct key_row *row = key_row(world, &store->keys, key);
+    const struct key_row *row = key_find(world, &store->keys, key);
     return row != NULL && row->holds != 0 &&
            (!is_volatile(policy) || (row->use & KEY_EXPIRES) != 0);
 }
@@ -68,6 +67,9 @@ static uint32_t search(struct world *world, struct store *store, uint64_t policy
     uint32_t key = UINT32_MAX, count = store->keys.extras.count;
     if (!is_volatile(policy)) {
         while (key_next(world, &store->keys, &key) != NULL)
+            if (may_go(world, store, key, policy))
+                return key;
+        for (key = 0; key < store->keys.range.count; key++)
             if (may_go(world, store, key, policy))
                 return key;
         return UINT32_MAX;

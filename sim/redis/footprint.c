@@ -178,7 +178,9 @@ static struct value_pages value_pages(const struct world *world, const struct ke
                                       uint32_t key, uint64_t order)
 {
     const struct key_row *row = key_row(world, keys, key);
-    uint64_t value = row == NULL ? 0 : key_value_bytes(world, keys, row);
+    uint64_t value = key < keys->range.count ? keys->range.value_bytes : 0;
+    if (row != NULL)
+        value = key_value_bytes(world, keys, row);
     uint64_t bytes = jemalloc_bytes(value + (value < 65536 ? 6 : 10)), from = order * bytes;
     if (bytes <= PAGE_BYTES / 2)
         return (struct value_pages){1, 0};

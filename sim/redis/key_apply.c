@@ -385,6 +385,7 @@ void keyspace_forget(struct world *world, struct keyspace *keys)
     keys->keys = keys->expires = keys->data_bytes = keys->rdb_bytes = keys->aof_bytes = 0;
     keys->slots = keys->old_slots = keys->rehash_left = keys->expire_slots = 0;
     memset(keys->named, 0, sizeof keys->named);
+    keys->range = (struct key_range){0};
 }
 
 void key_row_apply(struct world *world, struct keyspace *keys, struct key_row *row,
@@ -420,6 +421,8 @@ void key_row_apply(struct world *world, struct keyspace *keys, struct key_row *r
     case OP_FLUSH:
     case OP_EXEC:
     case OP_NONE:
+    case OP_RANGE:
+    case OP_OVERWRITES:
         break;
     }
 }
@@ -431,7 +434,9 @@ void key_apply(struct world *world, struct keyspace *keys, uint32_t position)
         keyspace_forget(world, keys);
         return;
     }
-    if (entry.op == OP_EXEC) /* the end of a transaction has no key */
+    if (entry.op == OP_RANGE)
+        key_range_apply(world, keys, position);
+    if (entry.op == OP_EXEC || op_is_counted(entry.op)) /* These have no key. */
         return;
     struct key_row *row = key_need(world, keys, entry.key);
     if (row != NULL)

@@ -88,7 +88,11 @@ static struct key_slot block_need(struct world *world, struct keyspace *keys, ui
     }
     if (keys->blocks % (KEY_CHUNK_ROWS / KEY_BLOCK_ROWS) == 0 && !chunks_grow(world, keys))
         return (struct key_slot){0};
-    return slots_of(world, keys)[at] = (struct key_slot){block, ++keys->blocks};
+    keys->blocks++;
+    for (uint32_t key = block << KEY_BLOCK_SHIFT;
+         key < keys->range.count && key >> KEY_BLOCK_SHIFT == block; key++)
+        key_range_fill_row(&keys->range, row_at(world, keys, keys->blocks, key), key);
+    return slots_of(world, keys)[at] = (struct key_slot){block, keys->blocks};
 }
 
 static COLD void block_turn_to(struct world *world, struct keyspace *keys, uint32_t key)

@@ -217,7 +217,10 @@ static uint64_t own_bytes(const struct world *world, const struct journal_entry 
         return 4 + resp_bulk_bytes(8);
     case OP_EXEC:
         return MULTI_BYTES + EXEC_BYTES;
+    case OP_OVERWRITES:
+        return (uint64_t)entry->key * entry->value_bytes;
     case OP_EDIT:
+    case OP_RANGE:
     case OP_NONE:
         break;
     }

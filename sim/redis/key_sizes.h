@@ -18,6 +18,7 @@ struct key_sizes {
 
 struct key_sizes key_sizes_of(const struct key_shape *shape);
 /* Of a string that is no integer and has no time to live. */
+struct key_sizes key_range_sizes(uint32_t count, uint32_t value_bytes);
 struct key_sizes plain_key_sizes(uint32_t key_bytes, uint32_t value_bytes);
 struct key_sizes object_key_sizes(const struct object *object, uint32_t key_bytes, bool expires);
 uint64_t sds_bytes(uint64_t length); /* a string by itself */

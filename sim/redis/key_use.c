@@ -112,8 +112,11 @@ void key_time_written(struct world *world, uint32_t id, struct key_row *row, uin
 void keys_loaded(struct world *world, uint32_t id)
 {
     struct key_row *row;
+    struct key_row untouched = {0};
     if (!counts_uses(world, id))
         return;
+    counter_put(world, &untouched, COUNTER_FIRST);
+    store_at(world, id)->keys.range.use = untouched.use;
     for (uint32_t key = UINT32_MAX;
          (row = key_next(world, &store_at(world, id)->keys, &key)) != NULL;)
         counter_put(world, row, COUNTER_FIRST);

@@ -10,23 +10,23 @@
 /* --- names ------------------------------------------------------------------------------------ */
 
 /* The N of PREFIX:N written without leading zeros; UINT32_MAX when the name is another one. */
-static uint32_t numbered(struct string name, const char *prefix)
+static uint32_t numbered(struct string name, const char *prefix, uint64_t end)
 {
     uint32_t bytes = (uint32_t)strlen(prefix);
     if (name.bytes <= bytes || memcmp(name.at, prefix, bytes) != 0)
         return UINT32_MAX;
-    const char *digits = name.at + bytes, *end = name.at + name.bytes;
-    if (*digits == '0' && end - digits > 1)
+    const char *digits = name.at + bytes, *stop = name.at + name.bytes;
+    if (*digits == '0' && stop - digits > 1)
         return UINT32_MAX;
-    uint32_t number = 0;
-    for (; digits < end; digits++) {
+    uint64_t number = 0;
+    for (; digits < stop; digits++) {
         if (*digits < '0' || *digits > '9')
             return UINT32_MAX;
         number = number * 10 + (uint32_t)(*digits - '0');
-        if (number >= KEY_NUMBERED_MAX)
+        if (number >= end)
             return UINT32_MAX;
     }
-    return number;
+    return (uint32_t)number;
 }
 
 /* Each step is one to one: equal names have equal hashes only in the same database. */
@@ -124,10 +124,10 @@ static uint32_t named(struct world *world, uint32_t database, struct string name
 
 uint32_t key_of(struct world *world, struct string name, bool make)
 {
-    uint32_t number = numbered(name, "k:");
-    if (number != UINT32_MAX)
+    uint32_t number = numbered(name, "k:", KEY_NUMBER_MASK);
+    if (number != UINT32_MAX && key_is_numbered(world, number))
         return number;
-    number = numbered(name, "key:");
+    number = numbered(name, "key:", KEY_NUMBERED_MAX);
     if (number != UINT32_MAX)
         return (uint32_t)FAMILY_KEY << KEY_FAMILY_SHIFT | number;
     return named(world, 0, name, make);

@@ -61,6 +61,14 @@ struct key_slot {
 /* "key:" and the digits of a number. */
 #define KEY_NAME_BYTES 24u
 
+/* The keys k:0 to k:count-1 exist without rows of their own (key_range.c). */
+struct key_range {
+    uint32_t position; /* Their OP_RANGE. */
+    uint32_t count;    /* It is 0 if there is no range. */
+    uint32_t value_bytes;
+    uint32_t use; /* The `use` of a key that nobody has touched. */
+};
+
 struct keyspace {
     struct vector chunks; /* ref of KEY_CHUNK_ROWS rows, in the order in which keys came */
     ref index;            /* struct key_slot, a power of two of them */
@@ -83,6 +91,7 @@ struct keyspace {
     uint64_t expires; /* keys with a time to live */
     struct vector extras;
     struct database_count named[DATABASES]; /* of FAMILY_NAMED: database_count has the sums */
+    struct key_range range;
 };
 
 #define KEY_REACH       1024u
@@ -92,6 +101,22 @@ struct keyspace {
 /* The row of a key; NULL when it never had one.  key_need makes it (NULL: the region is full). */
 struct key_row *key_row(const struct world *world, const struct keyspace *keys, uint32_t key);
 struct key_row *key_need(struct world *world, struct keyspace *keys, uint32_t key);
+
+/* Like key_row, but it creates the row of a key in the counted range. */
+static inline struct key_row *key_find(struct world *world, struct keyspace *keys, uint32_t key)
+{
+    return key < keys->range.count ? key_need(world, keys, key) : key_row(world, keys, key);
+}
+void key_range_apply(struct world *world, struct keyspace *keys, uint32_t position);
+/* Makes a row without a value hold its key, if that key is in the range. */
+void key_range_fill_row(const struct key_range *range, struct key_row *row, uint32_t key);
+/* Gives each key of the range a row, so that key_next finds it.  Returns false for too many. */
+bool key_range_create_rows(struct world *world, struct keyspace *keys);
+/* Whether k:N has N as its number.  A counted range may exceed KEY_NUMBERED_MAX. */
+static inline bool key_is_numbered(const struct world *world, uint64_t number)
+{
+    return number < KEY_NUMBERED_MAX || number < journal_range_keys(world);
+}
 
 /* The row after this one, in no order that means anything: start with *key = UINT32_MAX.  No key
  * may be made meanwhile. */

@@ -1,6 +1,7 @@
 /*
  * A store's life: start, signals, shutdown, exit; and what a restart means for the ledger.
  */
+#include "sim/engine/minmax.h"
 #include "sim/net/process.h"
 #include "sim/redis/persistence/at_risk.h"
 #include "sim/redis/store_state.h"
@@ -34,6 +35,8 @@ static void note_down(struct world *world, uint32_t id, enum ledger_cause cause)
     if (store->down == 0) {
         store->down_ns = world->now_ns;
         store->down_appendonly = parameter_get(world, id, STORE_APPENDONLY);
+        store->recovery.keys_before = store->keys.keys;
+        store->recovery.unacknowledged = store->overwrites.unacknowledged;
     }
     store->down = 1;
     /* CONFIG SET appendonly yes is not in the configuration file: the next start reads no log. */
@@ -128,9 +131,20 @@ static void drop_expired(struct world *world, uint32_t id)
     }
 }
 
+static void record_recovery(struct world *world, uint32_t id, uint64_t writes_before)
+{
+    struct store *store = store_at(world, id);
+    const uint64_t writes = store->restored + journal_overwrites_above(world, id, 0);
+    store->recovery.lost_writes = writes_before - min_u64(writes_before, writes);
+    store->recovery.lost_keys =
+        store->recovery.keys_before - min_u64(store->recovery.keys_before, store->keys.keys);
+}
+
 void life_ready(struct world *world, uint32_t id)
 {
     struct store *store = store_at(world, id);
+    const uint64_t writes_before =
+        journal_above(world, id, 0) + overwrites_count_above(world, id, 0);
     uint32_t count = store->load.pieces.count;
     ref at = arena_take(&world->region, (count + 1) * sizeof(struct journal_interval));
     if (at == 0)
@@ -149,6 +163,10 @@ void life_ready(struct world *world, uint32_t id)
     store->load_ns = world->now_ns - store->load.started_ns;
     ledger_service(world, id, true, LOST_CAUSES);
     store->restored = journal_above(world, id, 0);
+    record_recovery(world, id, writes_before);
+    if (component_at(world, id)->life == 1)
+        dataset_create(world, id);
+    overwrites_start(world, id);
     trace(world, id, TRACE_READY, store->load_ns, store->keys.keys);
     component_log(world, id, "Ready to accept connections");
     store->cron_loops = 0;
@@ -166,6 +184,7 @@ static void process_gone(struct world *world, uint32_t id, enum ledger_cause cau
     bool power = cause == LOST_POWER;
     struct store *store = store_at(world, id);
     world_cancel_timer(world, &store->cron);
+    overwrites_stop(world, id);
     cpu_cancel_all(world, id);
     disk_forget(world, id);
     memory_give_all(world, id);

@@ -187,6 +187,7 @@ void loop_turn_reply(struct world *world, uint32_t id)
     if (store->pubsub.first != store->pubsub.next)
         pubsub_write(world, id);
     store->busy = BUSY_NO;
+    store->overwrites.unacknowledged = 0;
     repl_before_sleep(world, id);
     loop_next(world, id);
 }
@@ -288,6 +289,8 @@ void loop_turn_done(struct world *world, uint32_t id)
     const struct store *store = store_at(world, id);
     uint32_t life = component_at(world, id)->life;
     inbox_run(world, id);
+    if (store->overwrites.in_turn != 0)
+        overwrites_run(world, id);
     if (apps_wait(&store->visitors))
         waiting_check(world, id);
     if (store->cluster != 0)
@@ -346,6 +349,9 @@ static COLD void chores_run(struct world *world, uint32_t id)
         } else if ((store->wants & WANT_CRON) != 0) {
             store->wants &= ~(uint32_t)WANT_CRON;
             cron_run(world, id);
+        } else if ((store->wants & WANT_OVERWRITES) != 0) {
+            overwrites_begin_turn(world, id);
+            turn_begin(world, id);
         } else if (store->ready.count > 0) {
             turn_begin(world, id);
         } else if ((store->wants & WANT_EVICT) != 0) {

@@ -17,6 +17,7 @@ static void store_init(struct world *world, uint32_t id)
     store->keys.store = id;
     store->sampling = stream_of(world->seed, component_at(world, id)->name, "eviction");
     store->choices = stream_of(world->seed, component_at(world, id)->name, "choices");
+    store->overwrites.keys = stream_of(world->seed, component_at(world, id)->name, "overwrites");
     store->repl.ids = stream_of(world->seed, component_at(world, id)->name, "replication id");
     store->keys.member = journal_open(world, id);
 }
@@ -75,6 +76,9 @@ static void store_event(struct world *world, uint32_t id, const struct event *ev
         store_at(world, id)->busy = BUSY_NO;
         loop_next(world, id);
         break;
+    case EVENT_OVERWRITES:
+        overwrites_due(world, id);
+        break;
     case EVENT_SYNC_LOADED:
         repl_sync_loaded(world, id);
         break;
@@ -128,7 +132,8 @@ static bool store_check(struct world *world, uint32_t id, const uint64_t *values
     if (events_read(events, (char[EVENT_FLAGS_BYTES]){0}) != NULL)
         return error_set(error, ERROR_BAD_VALUE, STORE_NOTIFY, events, "list of event classes",
                          "notify-keyspace-events=KEA");
-    return master_check(world, id, string_at(world, (ref)values[STORE_REPLICAOF]), error);
+    return dataset_check(world, id, values, error) &&
+           master_check(world, id, string_at(world, (ref)values[STORE_REPLICAOF]), error);
 }
 
 static void store_removed(struct world *world, uint32_t id)

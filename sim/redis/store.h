@@ -58,8 +58,21 @@ enum store_parameter {
     STORE_PORT,
     STORE_STREAM_NODE_MAX_BYTES,
     STORE_STREAM_NODE_MAX_ENTRIES,
+    /* The remaining ones describe the data and its load, so Redis itself does not have them. */
+    STORE_DATASET,
+    STORE_DATASET_VALUE,
+    STORE_DATASET_AOF_GROWTH,
+    STORE_OVERWRITES,
+    STORE_COMPRESSION_RATIO,
     STORE_PARAMETERS
 };
+
+/* Whether redis.conf and CONFIG know this parameter.  config-file is a command-line argument. */
+static inline bool store_is_redis_setting(unsigned parameter)
+{
+    return parameter != STORE_CONFIG_FILE &&
+           (parameter < STORE_DATASET || parameter >= STORE_PARAMETERS);
+}
 
 enum store_appendfsync { FSYNC_EVERYSEC, FSYNC_ALWAYS, FSYNC_NO };
 enum store_policy {

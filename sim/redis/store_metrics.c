@@ -397,6 +397,15 @@ const struct metric store_metrics[] = {
     FIELD("restored", UNIT_COUNT, GAUGE, restored,
           "Acknowledged writes that the last startup loaded from disk",
           "성공 응답을 받은 쓰기 중 마지막 시작 때 디스크에서 복구한 수", .sense = SENSE_NEUTRAL),
+    FIELD("restart_lost_writes", UNIT_COUNT, GAUGE, recovery.lost_writes,
+          "Acknowledged writes that the last startup did not restore, including counted "
+          "overwrites. Later writes do not change it",
+          "성공 응답을 받았지만 마지막 시작 때 복구하지 못한 쓰기 수(overwrites 포함). 이후의 "
+          "쓰기에 영향을 받지 않습니다",
+          .sense = SENSE_NEUTRAL),
+    FIELD("restart_lost_keys", UNIT_COUNT, GAUGE, recovery.lost_keys,
+          "How many fewer keys the store had after its last startup than before it went down",
+          "마지막 시작 직후의 키 수가 다운되기 전보다 줄어든 개수", .sense = SENSE_NEUTRAL),
 };
 const unsigned store_metric_count = sizeof store_metrics / sizeof *store_metrics;
 

@@ -210,6 +210,34 @@ const struct parameter store_parameters[] = {
     [STORE_PORT] = {"port", UNIT_COUNT, 0, UINT16_MAX, "6379", NULL, true,
                     "TCP port to listen on. 0 disables listening",
                     "리스닝 포트. 0이면 연결을 받지 않습니다"},
+    [STORE_DATASET] =
+        {"dataset", UNIT_SIZE, 0, 1ull << 40, "0B", NULL, true,
+         "Memory that the keys k:0, k:1, ... occupy when the store is added. They are counted "
+         "instead of stored, so any size is fast. Their RDB snapshot and AOF are already on the "
+         "disk",
+         "스토어를 추가할 때 k:0, k:1, ... 키가 차지하는 메모리. 키를 저장하지 않고 개수만 세므로 "
+         "크기가 커도 빠릅니다. RDB 스냅샷과 AOF는 이미 디스크에 있습니다"},
+    [STORE_DATASET_VALUE] = {"dataset_value", UNIT_SIZE, 1, 1 << 20, "1KB", NULL, true,
+                             "Size of each value of dataset=",
+                             "dataset에 들어 있는 값 하나의 크기"},
+    [STORE_DATASET_AOF_GROWTH] =
+        {"dataset_aof_growth", UNIT_PERCENT, 0, 100 * PERCENT_ONE, "0%", NULL, true,
+         "How much the AOF of dataset= has grown since its last rewrite. A restart replays that "
+         "part command by command. By default, Redis rewrites the AOF at 100%",
+         "dataset의 AOF가 마지막 재작성 이후 커진 비율. 재시작할 때 이 부분은 명령을 하나씩 다시 "
+         "실행합니다. 기본 설정에서는 100%가 되면 재작성합니다"},
+    [STORE_OVERWRITES] =
+        {"overwrites", UNIT_RATE, 0, 10000000 * RATE_ONE, "0/s", NULL, true,
+         "Background writes to random keys of dataset=, counted in batches of 10 ms. They cost "
+         "CPU, disk and copy-on-write memory, but have no client and no latency",
+         "dataset의 임의 키를 덮어쓰는 배경 쓰기. 10 ms 단위로 묶어서 셉니다. CPU, 디스크, "
+         "copy-on-write 메모리를 사용하지만 클라이언트와 지연 시간은 없습니다"},
+    [STORE_COMPRESSION_RATIO] =
+        {"compression_ratio", UNIT_PERCENT, PERCENT_ONE, 100 * PERCENT_ONE, "100%", NULL, true,
+         "Size of a snapshot as a share of its uncompressed size (rdbcompression). Below 100%, "
+         "saving and loading take more CPU time. JSON values of 1 KB were measured at 60%",
+         "압축 전 크기에 대한 스냅샷 크기의 비율(rdbcompression). 100%보다 작으면 저장과 로드에 "
+         "CPU 시간이 더 듭니다. 1 KB JSON 값의 측정값은 60%입니다"},
     RESTART_PARAMETER_ROWS(STORE_PARAMETERS),
 };
 _Static_assert(sizeof store_parameters / sizeof store_parameters[0] ==
@@ -239,6 +267,10 @@ void store_changed(struct world *world, uint32_t id, unsigned parameter)
     }
     if (parameter == STORE_MAXMEMORY)
         evict_lowered(world, id);
+    if (parameter == STORE_DATASET)
+        dataset_create(world, id);
+    if (parameter == STORE_OVERWRITES)
+        overwrites_start(world, id);
     if (parameter != STORE_APPENDONLY)
         return;
     if (parameter_get(world, id, STORE_APPENDONLY) != 0)

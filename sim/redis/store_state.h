@@ -9,6 +9,7 @@
 #include "sim/net/tcp/tcp.h"
 #include "sim/redis/clients.h"
 #include "sim/redis/cluster/cluster.h"
+#include "sim/redis/dataset.h"
 #include "sim/redis/keyspace.h"
 #include "sim/redis/letters.h"
 #include "sim/redis/pubsub.h"
@@ -39,9 +40,10 @@ enum store_event {
     EVENT_LOAD_CPU,
     EVENT_CHILD_CPU, /* u64[0]: which child */
     EVENT_CHILD_SLEPT,
-    EVENT_CHILD_FSYNC, /* u64[3]: which child */
-    EVENT_LOG_WRITE,   /* write(2) to the log may go on */
-    EVENT_CHILD_KILLED /* by the kernel: memory was out */
+    EVENT_CHILD_FSYNC,  /* u64[3]: which child */
+    EVENT_LOG_WRITE,    /* write(2) to the log may go on */
+    EVENT_CHILD_KILLED, /* by the kernel: memory was out */
+    EVENT_OVERWRITES    /* A batch of counted overwrites is due. */
 };
 
 /* What the main thread does. */
@@ -67,8 +69,9 @@ enum store_want {
     WANT_EXIT = 8,
     WANT_SYNC = 16,
     WANT_EVICT = 32,
-    WANT_PANIC = 64,       /* a command of its master that it cannot write to its disk */
-    WANT_LIMIT_CHECK = 128 /* A pushed message may exceed its client's output buffer limit. */
+    WANT_PANIC = 64,        /* a command of its master that it cannot write to its disk */
+    WANT_LIMIT_CHECK = 128, /* A pushed message may exceed its client's output buffer limit. */
+    WANT_OVERWRITES = 256
 };
 
 enum shutdown { /* How it ends: without NOSAVE or SAVE by its save rules. */
@@ -103,6 +106,7 @@ struct child {
     uint64_t piece;    /* bytes of the piece in work */
     uint64_t started_ns;
     uint64_t reported_ns; /* the last report to the parent */
+    uint64_t cpu_ns;      /* The CPU time of the whole file. */
 };
 
 /* Pages that were shared at the fork and written to since. */
@@ -154,11 +158,11 @@ struct load {
     uint32_t next;
     uint32_t refused;
     uint32_t truncated; /* a file that is cut to truncate_to */
-    uint32_t unused;
+    uint32_t pending;   /* How many of the two, the disk and the CPU, are not done yet. */
     uint64_t truncate_to;
     uint64_t started_ns;
     uint64_t snapshot_keys, commands; /* what costs CPU */
-    uint64_t bytes, base_bytes;
+    uint64_t bytes, base_bytes, snapshot_bytes;
     uint64_t read_bytes;
     struct vector pieces; /* struct journal_interval: what is replayed, in order */
     char words[152];      /* the last words of a refused start */
@@ -259,6 +263,8 @@ struct store {
     struct pubsub pubsub;
     struct visitors visitors;
     uint64_t lost_updates, caches_rows; /* These two outlive the process. */
+    struct overwrites overwrites;
+    struct recovery recovery;
 };
 
 static inline struct store *store_at(const struct world *world, uint32_t id)
@@ -374,6 +380,10 @@ bool save_rules_on(const struct world *world, uint32_t id);
 /* The first rule that is met: false when none. */
 bool save_rule_met(const struct world *world, uint32_t id, uint64_t *seconds, uint64_t *changes);
 uint64_t rdb_file_bytes(const struct world *world, uint32_t id);
+/* Returns the size that a snapshot of `bytes` had before compression. */
+uint64_t rdb_uncompressed_bytes(const struct world *world, uint32_t id, uint64_t bytes);
+uint64_t rdb_save_cost_ns(const struct world *world, uint32_t id, uint64_t keys, uint64_t bytes,
+                          bool is_rdb);
 bool rdb_background(struct world *world, uint32_t id);
 void rdb_background_done(struct world *world, uint32_t id, struct child *child);
 bool rdb_save_begin(struct world *world, uint32_t id); /* SAVE: false when it cannot be written */
@@ -387,7 +397,6 @@ void snapshot_take(struct world *world, uint32_t file, uint32_t picture, uint64_
                    uint64_t bytes);
 
 /* --- child.c ---------------------------------------------------------------------------------- */
-uint64_t child_cost_ns(const struct child *child); /* CPU time of the whole file */
 bool child_active(const struct world *world, uint32_t id);
 bool child_fork(struct world *world, uint32_t id, enum child_type type, uint64_t bytes);
 void child_event(struct world *world, uint32_t id, const struct event *event);
@@ -421,6 +430,7 @@ void aof_advance(struct world *world, uint32_t id); /* notes what writeback put 
 void rewrite_begin(struct world *world, uint32_t id);
 /* From the moment in which it is asked for until the new base counts. */
 bool rewrite_runs(const struct world *world, uint32_t id);
+uint64_t rewrite_base_bytes(const struct world *world, uint32_t id);
 void rewrite_opened(struct world *world, uint32_t id);
 void rewrite_child_done(struct world *world, uint32_t id, struct child *child);
 void rewrite_switched(struct world *world, uint32_t id);
@@ -435,8 +445,11 @@ bool aof_open(struct world *world, uint32_t id);
 
 /* --- judge.c, load.c -------------------------------------------------------------------------- */
 void load_judge(struct world *world, uint32_t id);
-/* Returns the CPU time to load files of `bytes` in total, at a start or in a full resync. */
-uint64_t load_compute_cpu_ns(uint64_t snapshot_keys, uint64_t commands, uint64_t bytes);
+/* What a start or a full resync reads.  `keys` is the size of the keyspace that results. */
+struct load_work {
+    uint64_t keys, snapshot_keys, snapshot_bytes, commands, command_bytes;
+};
+uint64_t load_compute_cpu_ns(const struct world *world, uint32_t id, struct load_work work);
 void load_begin(struct world *world, uint32_t id);
 void load_event(struct world *world, uint32_t id, const struct event *event);
 void load_opened(struct world *world, uint32_t id); /* the first files are on the disk */

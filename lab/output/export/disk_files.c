@@ -9,6 +9,7 @@
 #include "lab/base/errors.h"
 #include "lab/base/files/folder.h"
 #include "lab/tui/term/wall.h"
+#include "sim/redis/journal/journal.h"
 #include "sim/redis/real_files.h"
 #include "sim/engine/need.h"
 
@@ -121,6 +122,9 @@ static bool all_write(struct disk_files *files, struct error *error)
 bool disk_files_write(struct session *session, const char *folder, struct error *error)
 {
     struct disk_files files = {.session = session};
+    for (uint32_t i = 0; i < session->variant_count; i++)
+        if (journal_range_keys(session->variants[i].world) != 0)
+            return error_set(error, ERROR_STORE_COUNTED_EXPORT, 0, NULL);
     return folder_open(&files.folder, folder, error) &&
            folder_close(&files.folder, all_write(&files, error), error);
 }

@@ -183,6 +183,10 @@ uint32_t journal_append(struct world *world, uint32_t member, struct journal_ent
         journal->has_partial_writes |= entry->op == OP_INCR || entry->op == OP_EDIT;
         if (entry->op == OP_FLUSH)
             flush_note(world, log, position);
+        else if (entry->op == OP_OVERWRITES)
+            log_add_batch(world, log, position, entry->key);
+        else if (entry->op == OP_RANGE && entry->key > journal->range_keys)
+            journal->range_keys = entry->key;
     }
     entry->writer = (uint16_t)member;
     entry->number = log->own.count - 1;

@@ -37,8 +37,16 @@ enum journal_op {
     OP_EVICT,
     OP_FLUSH, /* all keys */
     OP_EDIT,  /* a piece of a value: the text is an edit (sim/redis/object/object.h) */
-    OP_EXEC   /* ends a transaction: there is no key */
+    OP_EXEC,  /* ends a transaction: there is no key */
+    /* In these two, `key` is a count (sim/redis/dataset.h). */
+    OP_RANGE,     /* It creates so many keys, each with a value of value_bytes. */
+    OP_OVERWRITES /* It stands for so many SET commands, each of value_bytes in the log. */
 };
+
+static inline bool op_is_counted(unsigned op)
+{
+    return op >= OP_RANGE;
+}
 
 enum journal_flag {
     ENTRY_MORE =
@@ -112,6 +120,16 @@ const uint32_t *journal_own_from(const struct world *world, uint32_t writer, uin
                                  uint32_t *count);
 /* How many entries a writer made from `from` to `to`. */
 uint64_t journal_count(const struct world *world, uint32_t writer, uint64_t from, uint64_t to);
+/* The OP_OVERWRITES among those entries, and the writes that they stand for. */
+struct journal_batches {
+    uint64_t entries, overwrites;
+};
+struct journal_batches journal_count_batches(const struct world *world, uint32_t writer,
+                                             uint64_t from, uint64_t to);
+/* Counts the overwrites that the store's lineage has after `position`. */
+uint64_t journal_overwrites_above(const struct world *world, uint32_t store, uint64_t position);
+/* Returns the number of keys in the world's largest counted range, or 0 if there is none. */
+uint32_t journal_range_keys(const struct world *world);
 /* The last position that the store ever held, and the last of all. */
 uint64_t journal_end_position(const struct world *world, uint32_t store);
 uint64_t journal_end(const struct world *world);

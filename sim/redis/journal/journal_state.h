@@ -37,6 +37,11 @@ struct journal_text {
     ref at; /* 0: no words */
 };
 
+struct log_batch {
+    uint64_t position; /* An OP_OVERWRITES. */
+    uint64_t total;    /* The writer's overwrites up to and including this batch. */
+};
+
 /* What a store has of one writer's entries, itself or one that it copied: by their numbers. */
 struct shelf {
     uint32_t writer;
@@ -65,7 +70,10 @@ struct log {
     struct vector faults;  /* struct log_loss: `from`, `to`, `at_ns`; only in worlds with a flush */
     struct vector
         missing; /* struct journal_interval: gone, and nobody has told why (journal_lose) */
+    struct vector batches; /* struct log_batch */
 };
+
+void log_add_batch(struct world *world, struct log *log, uint32_t position, uint32_t count);
 
 /* A write at a store: never applied there, there, or gone. */
 #define MARK_STATE       3u
@@ -88,6 +96,7 @@ struct journal {
     struct key_names names;
     struct vector pictures;     /* u32: where its rows begin; they end where the next begins */
     struct vector picture_rows; /* struct journal_interval */
+    uint32_t range_keys;        /* See journal_range_keys. */
 };
 
 static inline struct journal *journal_of(const struct world *world)

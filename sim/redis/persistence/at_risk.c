@@ -109,7 +109,8 @@ static uint64_t keys_behind(const struct world *world, uint32_t id, uint64_t pos
     uint64_t sum = 0;
     for (uint64_t p = position + 1; p <= journal_end_position(world, id); p++) {
         const struct journal_entry *entry = journal_entry(world, p);
-        if (entry->op == OP_FLUSH || entry->op == OP_EXPIRE || entry->op == OP_PERSIST)
+        if (entry->op == OP_FLUSH || entry->op == OP_EXPIRE || entry->op == OP_PERSIST ||
+            op_is_counted(entry->op))
             continue;
         const struct key_row *row = key_row(world, keys, entry->key);
         if (row != NULL)
@@ -150,9 +151,10 @@ static uint64_t copies_hold(const struct world *world, uint32_t id, bool wire)
 /* When the lineage goes on from `position` and is lost behind it. */
 static uint64_t behind(const struct world *world, uint32_t id, uint64_t position)
 {
+    const uint64_t overwrites = overwrites_count_above(world, id, position);
     if (position == 0 || !journal_made_up(world, id, position))
-        return journal_above(world, id, position);
-    return keys_behind(world, id, position);
+        return overwrites + journal_above(world, id, position);
+    return overwrites + keys_behind(world, id, position);
 }
 
 /* What its files would not bring back and no copy has, which hold the same up to `copies`. */

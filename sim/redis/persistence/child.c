@@ -62,7 +62,7 @@ static void piece_begin(struct world *world, uint32_t id, unsigned which)
         file_fsync(world, id, child->file, EVENT_CHILD_FSYNC, cookie_of(child, which));
         return;
     }
-    uint64_t whole_ns = child_cost_ns(child);
+    uint64_t whole_ns = child->cpu_ns;
     uint64_t pieces = (whole_ns + sleep_ns(world, id, child)) / PIECE_NS + 1;
     child->piece = child->bytes / pieces + 1;
     if (child->piece > left)
@@ -274,6 +274,9 @@ bool child_fork(struct world *world, uint32_t id, enum child_type type, uint64_t
                             .bytes = bytes,
                             .started_ns = world->now_ns,
                             .reported_ns = world->now_ns};
+    const bool is_rdb =
+        type != CHILD_AOF || parameter_get(world, id, STORE_AOF_USE_RDB_PREAMBLE) != 0;
+    child->cpu_ns = rdb_save_cost_ns(world, id, child->keys, bytes, is_rdb);
     if (!memory_fork(world, id, child->pid, EVENT_CHILD_KILLED)) {
         component_log(world, id,
                       type == CHILD_AOF ? "Can't rewrite append only file in background: fork: "

@@ -95,6 +95,7 @@ static void judge_snapshot(struct world *world, uint32_t id, uint32_t file_id)
         return;
     }
     store->load.snapshot_keys = file->mark[SNAPSHOT_KEYS];
+    store->load.snapshot_bytes = file->length;
     snapshot_pieces(world, id, file_id);
 }
 
@@ -174,7 +175,10 @@ static void judge_incr(struct world *world, uint32_t id, uint32_t file_id, bool 
         const struct aof_segment segment = aof_run(world, file, &i);
         uint64_t to = segment.to < reached ? segment.to : reached;
         piece_add(world, store, segment.from, to, segment.writer);
-        store->load.commands += journal_count(world, segment.writer, segment.from, to);
+        const struct journal_batches batches =
+            journal_count_batches(world, segment.writer, segment.from, to);
+        store->load.commands += journal_count(world, segment.writer, segment.from, to) -
+                                batches.entries + batches.overwrites;
     }
 }
 
@@ -204,7 +208,7 @@ static void judge_base(struct world *world, uint32_t id, const uint64_t mark[4])
     judge_snapshot(world, id, file);
     if (mark[MANIFEST_BASE_TYPE] != BASE_RDB) {
         store->load.commands += store->load.snapshot_keys;
-        store->load.snapshot_keys = 0;
+        store->load.snapshot_keys = store->load.snapshot_bytes = 0;
     }
 }
 

@@ -1,6 +1,6 @@
 /*
  * A start from the files: what the page cache does not have takes the disk's time, building the
- * keyspace the core's.
+ * keyspace the core's.  The two overlap, because the kernel reads ahead.
  *
  * The CPU times were fitted to starts of Redis 7.0.15 (tests/worlds/load-time-*.lab). One function
  * loads both dump.rdb and an AOF's preamble, and an overwrite costs no more than another command.
@@ -9,9 +9,13 @@
 #include "sim/redis/key_use.h"
 #include "sim/redis/store_state.h"
 
-#define LOAD_KEY_NS     550u
-#define LOAD_COMMAND_NS 950u
-#define LOAD_BYTE_PS    1700u
+#define LOAD_KEY_NS        550u
+#define LOAD_COMMAND_NS    950u
+#define LOAD_BYTE_PS       1700u
+#define DECOMPRESS_BYTE_PS 1900u
+/* In a keyspace beyond the CPU's caches, each key or command also waits for main memory. */
+#define CACHED_KEYS   100000u
+#define CACHE_MISS_NS 350u
 
 #define NO_SPACE "Can't open the append-only file: No space left on device"
 
@@ -92,16 +96,33 @@ static void load_done(struct world *world, uint32_t id)
     store->busy = BUSY_LOAD;
 }
 
-uint64_t load_compute_cpu_ns(uint64_t snapshot_keys, uint64_t commands, uint64_t bytes)
+uint64_t load_compute_cpu_ns(const struct world *world, uint32_t id, struct load_work work)
 {
-    return snapshot_keys * LOAD_KEY_NS + commands * LOAD_COMMAND_NS + bytes * LOAD_BYTE_PS / 1000;
+    const uint64_t uncompressed = rdb_uncompressed_bytes(world, id, work.snapshot_bytes);
+    const uint64_t miss_ns =
+        work.keys > CACHED_KEYS ? CACHE_MISS_NS * (work.keys - CACHED_KEYS) / work.keys : 0;
+    uint64_t bytes_ps = (uncompressed + work.command_bytes) * LOAD_BYTE_PS;
+    if (uncompressed > work.snapshot_bytes)
+        bytes_ps += uncompressed * DECOMPRESS_BYTE_PS;
+    return work.snapshot_keys * (LOAD_KEY_NS + miss_ns) +
+           work.commands * (LOAD_COMMAND_NS + miss_ns) + bytes_ps / 1000;
 }
 
 static void load_cpu(struct world *world, uint32_t id)
 {
-    const struct load *load = &store_at(world, id)->load;
-    uint64_t cost_ns = load_compute_cpu_ns(load->snapshot_keys, load->commands, load->bytes);
-    cpu_run(world, id, cost_ns + 1, EVENT_LOAD_CPU, NULL);
+    const struct store *store = store_at(world, id);
+    const struct load_work work = {.keys = store->keys.keys,
+                                   .snapshot_keys = store->load.snapshot_keys,
+                                   .snapshot_bytes = store->load.snapshot_bytes,
+                                   .commands = store->load.commands,
+                                   .command_bytes = store->load.bytes - store->load.snapshot_bytes};
+    cpu_run(world, id, load_compute_cpu_ns(world, id, work) + 1, EVENT_LOAD_CPU, NULL);
+}
+
+static void finish_part(struct world *world, uint32_t id)
+{
+    if (--store_at(world, id)->load.pending == 0)
+        load_done(world, id);
 }
 
 /* What the page cache has costs no time of its own: reading is in the CPU times above. */
@@ -117,7 +138,7 @@ static void read_next(struct world *world, uint32_t id)
         }
         load->read_bytes += file_at(world, file)->length;
     }
-    load_cpu(world, id);
+    finish_part(world, id);
 }
 
 void load_begin(struct world *world, uint32_t id)
@@ -134,13 +155,15 @@ void load_begin(struct world *world, uint32_t id)
         return;
     }
     store->busy = BUSY_LOAD;
+    store->load.pending = 2;
+    load_cpu(world, id);
     read_next(world, id);
 }
 
 void load_event(struct world *world, uint32_t id, const struct event *event)
 {
     if (event_what(event) == EVENT_LOAD_CPU) {
-        load_done(world, id);
+        finish_part(world, id);
         return;
     }
     if (event->payload.u64[2] != FILE_OK) {

@@ -187,7 +187,8 @@ static void find_missing_writes_of_changed_keys(struct missing_search *search,
     search->others_hold_more = true;
     for (uint64_t position = own + 1; position <= journal_end(world); position++) {
         const struct journal_entry *entry = journal_entry(world, position);
-        if (entry->op == OP_FLUSH || entry->op == OP_EXPIRE || entry->op == OP_PERSIST)
+        if (entry->op == OP_FLUSH || entry->op == OP_EXPIRE || entry->op == OP_PERSIST ||
+            op_is_counted(entry->op))
             continue;
         const struct key_row *row = key_row(world, keys, entry->key);
         if (row != NULL && key_tip(world, search->id, entry->key) == position)

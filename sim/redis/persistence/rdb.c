@@ -11,6 +11,9 @@
 /* CPU time of writing: TRUTH redis.latency-bgsave.1, 500,000 keys of 1000 B in 2 s. */
 #define SAVE_KEY_NS  800u
 #define SAVE_BYTE_PS 2500u
+/* LZF about doubles the CPU time of saving JSON values of 1 KB. */
+#define COMPRESS_BYTE_PS 3300u
+#define UNCOMPRESSED     (100 * PERCENT_ONE)
 
 /* --- rules ------------------------------------------------------------------------------------ */
 
@@ -67,7 +70,13 @@ uint64_t rdb_file_bytes(const struct world *world, uint32_t id)
     uint64_t bytes = RDB_EMPTY_BYTES;
     if (used_memory(world, id) > INT32_MAX)
         bytes += 6; /* aux field used-mem: as a string */
-    return bytes + databases_rdb_bytes(keys) + keys->rdb_bytes;
+    return bytes + databases_rdb_bytes(keys) +
+           keys->rdb_bytes * parameter_get(world, id, STORE_COMPRESSION_RATIO) / UNCOMPRESSED;
+}
+
+uint64_t rdb_uncompressed_bytes(const struct world *world, uint32_t id, uint64_t bytes)
+{
+    return bytes * UNCOMPRESSED / parameter_get(world, id, STORE_COMPRESSION_RATIO);
 }
 
 void snapshot_take(struct world *world, uint32_t file, uint32_t picture, uint64_t keys,
@@ -96,14 +105,12 @@ void snapshot_describe(struct world *world, uint32_t id, uint32_t file, uint64_t
     }
 }
 
-static uint64_t save_cost_ns(uint64_t keys, uint64_t bytes)
+uint64_t rdb_save_cost_ns(const struct world *world, uint32_t id, uint64_t keys, uint64_t bytes,
+                          bool is_rdb)
 {
-    return keys * SAVE_KEY_NS + bytes / 1000 * SAVE_BYTE_PS;
-}
-
-uint64_t child_cost_ns(const struct child *child)
-{
-    return save_cost_ns(child->keys, child->bytes);
+    const uint64_t uncompressed = is_rdb ? rdb_uncompressed_bytes(world, id, bytes) : bytes;
+    const uint64_t byte_ps = SAVE_BYTE_PS + (uncompressed > bytes ? COMPRESS_BYTE_PS : 0);
+    return keys * SAVE_KEY_NS + uncompressed / 1000 * byte_ps;
 }
 
 /* --- BGSAVE ----------------------------------------------------------------------------------- */
@@ -183,8 +190,11 @@ void rdb_save_run(struct world *world, uint32_t id)
     const struct file *file = file_at(world, store->save_file);
     store->busy = BUSY_SAVE;
     latency_wait_begins(world, id);
-    cpu_run(world, id, save_cost_ns(file->mark[SNAPSHOT_KEYS], file->mark[SNAPSHOT_BYTES]) + 1,
-            EVENT_SAVE_CPU, NULL);
+    cpu_run(
+        world, id,
+        rdb_save_cost_ns(world, id, file->mark[SNAPSHOT_KEYS], file->mark[SNAPSHOT_BYTES], true) +
+            1,
+        EVENT_SAVE_CPU, NULL);
 }
 
 void rdb_save_written(struct world *world, uint32_t id)

@@ -140,16 +140,21 @@ static void wait_again(struct world *world, uint32_t id)
     store->rewrite_scheduled = 1;
 }
 
+uint64_t rewrite_base_bytes(const struct world *world, uint32_t id)
+{
+    const struct keyspace *keys = &store_at(world, id)->keys;
+    if (parameter_get(world, id, STORE_AOF_USE_RDB_PREAMBLE) != 0)
+        return rdb_file_bytes(world, id);
+    return databases_aof_bytes(keys) + keys->aof_bytes;
+}
+
 void rewrite_opened(struct world *world, uint32_t id)
 {
     struct store *store = store_at(world, id);
     store->busy = BUSY_NO;
     manifest_switch(world, id);
-    uint64_t bytes = rdb_file_bytes(world, id);
-    if (parameter_get(world, id, STORE_AOF_USE_RDB_PREAMBLE) == 0)
-        bytes = databases_aof_bytes(&store->keys) + store->keys.aof_bytes;
     store->rewrites++;
-    if (child_fork(world, id, CHILD_AOF, bytes)) {
+    if (child_fork(world, id, CHILD_AOF, rewrite_base_bytes(world, id))) {
         store->rewrite_scheduled = 0;
         store->aof.rewrite_started_ns = world->now_ns;
         log_printf(world, id, "Background append only file rewriting started by pid %u",

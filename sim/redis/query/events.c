@@ -235,6 +235,8 @@ void events_after(struct world *world, uint32_t id, enum object_type before,
     case OP_FLUSH:
     case OP_EXEC:
     case OP_NONE:
+    case OP_RANGE:
+    case OP_OVERWRITES:
         break;
     }
 }

@@ -1,4 +1,5 @@
 /* Which keys there are: KEYS, SCAN, RANDOMKEY (db.c of Redis 7.0). */
+#include "sim/engine/minmax.h"
 #include "sim/redis/query/members.h"
 
 #define LOOK_NS    200u       /* at a key of a large table, which is not in the CPU's cache */
@@ -29,6 +30,10 @@ void redis_keys(struct query *query)
     char numbered[KEY_NAME_BYTES];
     struct string pattern = query->words[1];
     bool all = string_is(pattern, "*");
+    if (query->visitor->database == 0 && !key_range_create_rows(query->world, query_keys(query))) {
+        reply_error(query->reply, "ERR KEYS would list over a million counted keys; use SCAN");
+        return;
+    }
     uint32_t begun = reply_array_begin(query->reply), count = 0;
     const struct key_row *row;
     for (uint32_t key = UINT32_MAX;
@@ -52,7 +57,7 @@ void redis_keys(struct query *query)
  * none, or it looked for long, and goes on at *key; 0: at the end. */
 static const struct key_row *row_from(const struct query *query, uint32_t *key, uint32_t *looks)
 {
-    const struct keyspace *keys = query_keys(query);
+    struct keyspace *keys = query_keys(query);
     if (query->visitor->database != 0 && *key >> KEY_FAMILY_SHIFT < FAMILY_NAMED)
         *key = (uint32_t)FAMILY_NAMED << KEY_FAMILY_SHIFT;
     while (*key >> KEY_FAMILY_SHIFT < FAMILY_COUNT) {
@@ -60,7 +65,7 @@ static const struct key_row *row_from(const struct query *query, uint32_t *key, 
             *key = ((*key >> KEY_FAMILY_SHIFT) + 1) << KEY_FAMILY_SHIFT;
             continue;
         }
-        const struct key_row *row = key_row(query->world, keys, *key);
+        const struct key_row *row = key_find(query->world, keys, *key);
         if (row != NULL && row->holds != 0 && is_selected(query, *key))
             return row;
         *key = row == NULL ? (*key | (KEY_BLOCK_ROWS - 1)) + 1 : *key + 1;
@@ -121,6 +126,12 @@ static uint32_t draw(struct query *query)
 {
     struct keyspace *keys = query_keys(query);
     struct stream *stream = &store_at(query->world, query->id)->sampling;
+    if (keys->range.count != 0 && query->visitor->database == 0) {
+        const uint64_t place =
+            stream_below(stream, max_u64(keys->range.count, selected_keys(query)));
+        if (place < keys->range.count) /* The caller draws again if this key was deleted. */
+            return (uint32_t)place;
+    }
     uint32_t key = key_draw(query->world, keys, stream);
     for (uint32_t i = 0; i < DRAWS_MOST && key != UINT32_MAX; i++) {
         if (is_selected(query, key))

@@ -158,8 +158,15 @@ void redis_flushall(struct query *query)
     uint32_t here = database_count(query_keys(query), query->visitor->database).keys;
     if (all || here == query_keys(query)->keys)
         change_flush(query->world, query->id, query->visitor->database);
-    else
+    else if (query->visitor->database != 0 ||
+             key_range_create_rows(query->world, query_keys(query)))
         database_flush(query, here);
+    else {
+        reply_error(
+            query->reply,
+            "ERR FLUSHDB would delete over a million counted keys one by one; use FLUSHALL");
+        return;
+    }
     if (all &&
         child_saves(query->world, query->id)) /* flushAllDataAndResetRDB; FLUSHDB leaves it */
         child_kill(query->world, query->id);

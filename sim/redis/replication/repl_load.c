@@ -131,7 +131,9 @@ void repl_sync_synced(struct world *world, uint32_t id, bool good)
     store->load.started_ns = world->now_ns;
     store->busy = BUSY_LOAD;
     loop_answer_waiting(world, id);
-    cpu_run(world, id, load_compute_cpu_ns(transfer->keys, 0, bytes) + 1, EVENT_SYNC_LOADED, NULL);
+    const struct load_work work = {
+        .keys = transfer->keys, .snapshot_keys = transfer->keys, .snapshot_bytes = bytes};
+    cpu_run(world, id, load_compute_cpu_ns(world, id, work) + 1, EVENT_SYNC_LOADED, NULL);
 }
 
 /* What the picture shows is what the replica has from now on, and nothing else. */

@@ -54,7 +54,7 @@ bool setting_wrong(struct settings *settings, const struct command *command, str
 static bool row_find(struct entry *entry, const char *name)
 {
     for (int i = 0; i < STORE_PARAMETERS; i++)
-        if (i != STORE_CONFIG_FILE && strcmp(store_parameters[i].name, name) == 0) {
+        if (store_is_redis_setting((unsigned)i) && strcmp(store_parameters[i].name, name) == 0) {
             entry->row = (int16_t)i;
             entry->name = store_parameters[i].name;
             return true;

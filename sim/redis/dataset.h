@@ -1,0 +1,45 @@
+/*
+ * A Redis of production size, whose keys and writes are counted instead of stored.
+ *
+ * `dataset=` creates a counted range of keys (key_range.c).  `overwrites=` writes to random keys of
+ * that range, and one journal entry stands for a batch of those writes.  A batch takes a turn of
+ * the event loop, copies pages during a fork, and goes to the AOF and to replicas like its commands
+ * would.  It changes no value that a client can read.
+ */
+#ifndef SIM_REDIS_DATASET_H
+#define SIM_REDIS_DATASET_H
+
+#include "sim/engine/world.h"
+
+struct overwrites {
+    event_id timer;
+    uint64_t accrued_ns; /* The writes that were due until then are in `waiting`, or done. */
+    uint64_t waiting;
+    uint32_t in_turn;        /* The current turn applies so many when its CPU time is spent. */
+    uint32_t unacknowledged; /* They were applied, but the turn still waits for the disk. */
+    struct stream keys;
+};
+
+/* What the last restart lost.  Unlike a client's `acked_lost`, later writes do not change it. */
+struct recovery {
+    uint64_t keys_before, unacknowledged; /* These two are as of the end of the last process. */
+    uint64_t lost_keys, lost_writes;
+};
+
+bool dataset_check(struct world *world, uint32_t id, const uint64_t *values, struct error *error);
+/* Fills an empty store with `dataset=`, and puts that on its disk as if it had been saved. */
+void dataset_create(struct world *world, uint32_t id);
+
+/* Call this when the process is ready, and after `overwrites=` has changed. */
+void overwrites_start(struct world *world, uint32_t id);
+void overwrites_stop(struct world *world, uint32_t id);
+void overwrites_due(struct world *world, uint32_t id);
+/* Moves a batch of waiting writes into the turn that begins, and charges their CPU time. */
+void overwrites_begin_turn(struct world *world, uint32_t id);
+void overwrites_run(struct world *world, uint32_t id);
+/* Applies a batch, which is the store's own or its master's. */
+void overwrites_apply(struct world *world, uint32_t id, uint32_t count);
+/* Counts the acknowledged overwrites that the store holds after `position`. */
+uint64_t overwrites_count_above(const struct world *world, uint32_t id, uint64_t position);
+
+#endif
