@@ -3,6 +3,7 @@
  * each, and the metrics of a run as a whole.  The session, help and completion read it.
  */
 #include "lab/output/export/run_chart.h"
+#include "lab/session/language/script_fields.h"
 #include "lab/session/language/commands.h"
 
 #include "lab/output/export/disk_files.h"
@@ -219,7 +220,10 @@ const struct lab_command lab_commands[] = {
      "adds a comparison to the path of Enter in an experiment",
      "실험에서 Enter로 차례로 볼 비교를 추가합니다", act_experiment_line,
      COMMAND_LESSON | COMMAND_EXPERIMENT, 0, NAMES_PARTS},
-    {"tradeoffs", "tradeoffs question|conditions|option|suits|column|note|answer|expect|caveat ...",
+    {"field", SCRIPT_FIELD_USAGE, "declares a number that learners can type, for use as ${NAME}",
+     "학습자가 입력할 수 있는 수치를 선언합니다. ${NAME} 형식으로 사용합니다", act_experiment_line,
+     COMMAND_LESSON | COMMAND_EXPERIMENT, 0, NAMES_PARTS},
+    {"tradeoffs", "tradeoffs question|include|option|column|recommend|warning|... ...",
      "defines the trade-off table of an experiment", "실험의 트레이드오프 표를 정의합니다",
      act_experiment_line, COMMAND_LESSON | COMMAND_EXPERIMENT, 0, NAMES_PARTS},
     {"request",

@@ -363,6 +363,12 @@ bool location_append_place(struct text *to, const struct model *model)
         return true;
     }
     text_printf(to, "#explore=%s", explore_get_state(model)->experiment->name);
+    /* Typing a number must not add an entry to the browser's history, but another question does. */
+    const struct experiment *experiment = explore_get_state(model)->experiment;
+    if (experiment->parent || (tradeoffs_is_shown(model) && questions_find_selected(experiment) !=
+                                                                questions_find_default(experiment)))
+        text_printf(to, "," QUESTION_WORD "%s",
+                    questions_get_name(experiment, questions_find_selected(experiment)));
     if (tradeoffs_is_shown(model))
         text_add(to, "&step=" TRADEOFFS_STEP);
     return explore_get_state(model)->experiment->is_built_in;

@@ -91,7 +91,9 @@ void peaks_ask(struct session *session, const char *name)
         struct variant *variant = &session->variants[i];
         if (variant->history)
             history_amend(variant->history, variant->world, peak_from_start, copy);
-        peak_in(variant->world, copy);
+        /* The replay has forgotten the peaks of components that were added after the start. */
+        for (uint32_t p = 0; p < session->peak_count; p++)
+            peak_in(variant->world, session->peaks[p].name);
     }
 }
 

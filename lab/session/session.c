@@ -8,6 +8,7 @@
 
 #include "lab/base/errors.h"
 #include "lab/session/arrays.h"
+#include "lab/session/language/script_fields.h"
 #include "lab/session/language/chain.h"
 #include "lab/session/language/pasted.h"
 #include "lab/session/session_state.h"
@@ -16,11 +17,11 @@
 #define END_DEFAULT_NS (60 * SECOND_NS) /* of a headless run of a file without `run` */
 #define END_AFTER_NS   (10 * SECOND_NS) /* after its last scheduled command */
 
-struct session *session_open(const char *script, size_t bytes,
-                             const struct session_options *options, struct error *error)
+static struct session *open_expanded_script(const char *script, size_t bytes,
+                                            const struct session_options *options,
+                                            struct error *error)
 {
     struct session *session = calloc(1, sizeof *session);
-    memset(error, 0, sizeof *error);
     size_t file_bytes = options->file ? strlen(options->file) + 1 : 0;
     if (!session || !(session->script = malloc(bytes + 1 + file_bytes))) {
         free(session);
@@ -44,6 +45,22 @@ struct session *session_open(const char *script, size_t bytes,
         session_close(session);
         return NULL;
     }
+    return session;
+}
+
+struct session *session_open(const char *script, size_t bytes,
+                             const struct session_options *options, struct error *error)
+{
+    struct script_fields fields;
+    memset(error, 0, sizeof *error);
+    if (!script_fields_read(&fields, script, bytes, error))
+        return NULL;
+    if (!fields.count)
+        return open_expanded_script(script, bytes, options, error);
+    char *expanded = script_fields_expand(&fields, script, bytes, error);
+    struct session *session =
+        expanded ? open_expanded_script(expanded, strlen(expanded), options, error) : NULL;
+    free(expanded);
     return session;
 }
 

@@ -138,6 +138,17 @@ static bool compute_and_print_rows(struct explore *explore, const struct explore
     return true;
 }
 
+/* Returns the first argument that a trade-off table cannot take, or NULL. */
+static const char *find_change(const struct experiment *experiment,
+                               const struct explore_request *request)
+{
+    for (int i = 0; i < request->word_count; i++)
+        if (explore_find_argument_field(&experiment->fields, request->words[i]) < 0 &&
+            strncmp(request->words[i], QUESTION_WORD, strlen(QUESTION_WORD)) != 0)
+            return request->words[i];
+    return request->compared ? "--compare" : NULL;
+}
+
 /* Returns the exit status, which is STATUS_WRONG if `why` has an error. */
 static int compute_and_print_tradeoffs(struct explore *explore,
                                        const struct explore_arguments *command, struct text *why)
@@ -147,11 +158,10 @@ static int compute_and_print_tradeoffs(struct explore *explore,
     struct tradeoffs_report report;
     char table[EXPLORE_TABLE_BYTES] = "";
     struct error error = {0};
-    if (!explore->experiment->tradeoffs)
+    if (!questions_count(explore->experiment))
         error_set(&error, ERROR_TRADEOFFS_NONE, 0, request->name);
-    else if (request->word_count || request->compared)
-        error_set(&error, ERROR_TRADEOFFS_CHANGE, 0,
-                  request->word_count ? request->words[0] : "--compare");
+    else if (find_change(explore->experiment, request))
+        error_set(&error, ERROR_TRADEOFFS_CHANGE, 0, find_change(explore->experiment, request));
     if (error.id) {
         error_add(why, &error, language);
         return STATUS_WRONG;
@@ -246,6 +256,8 @@ static int print_comparison_table(const struct explore_arguments *command, enum 
     char why[2 * LINE_BYTES] = "";
     explore->experiment = explore_load_experiment(&command->request, &explore->tour,
                                                   &explore->position, language, &TEXT(why));
+    if (explore->experiment && explore->experiment->parent)
+        explore->tour = NULL;
     if (explore->experiment)
         experiment_report_warnings(
             explore->experiment, &explore->position.plan,
@@ -269,13 +281,15 @@ static bool apply_explore_option(void *user, const struct manual_row *option, co
     struct explore_arguments *command = user;
     command->prints_orders |= option->letter == 'o';
     command->prints_json |= option->letter == 'j' || command->prints_orders;
-    command->prints_tradeoffs |= option->letter == 't';
+    command->prints_tradeoffs |= option->letter == 't' || option->letter == 'q';
     command->prints_markdown |= option->letter == 'k';
     command->fails_unless_safe |= option->letter == 'f';
-    command->prints_table |= strchr("cfjotks", option->letter) != NULL;
+    command->prints_table |= strchr("cfjotksq", option->letter) != NULL;
     command->screen.plain |= option->letter == 'l';
     command->screen.ascii |= option->letter == 'a';
     command->screen.no_mouse |= option->letter == 'm';
+    if (option->letter == 'q')
+        command->request.question = value;
     if (option->letter == 'c' && value[0])
         command->request.compared = value;
     struct error error;
@@ -311,6 +325,8 @@ int explore_command(int argc, char **argv, enum language language, bool language
     command.request.is_trusted = true;
     command.request.words = (const char *const *)argv + first + 1;
     command.request.word_count = argc - first - 1;
+    if (command.prints_tradeoffs && !command.request.question)
+        command.request.question = "";
     if (command.prints_table)
         return print_comparison_table(&command, language);
     if (!command.screen.plain && !(isatty(STDOUT_FILENO) && isatty(STDIN_FILENO)))

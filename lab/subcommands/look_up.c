@@ -9,6 +9,7 @@
 #include "lab/cli/manual.h"
 #include "lab/screens.h"
 #include "lab/app/search/search.h"
+#include "lab/course/experiment/questions.h"
 #include "lab/tui/ui/text.h"
 
 #define MAX_ROWS_PER_KIND  8
@@ -20,7 +21,11 @@ static void experiment_row_add(struct text *text, const struct experiment *exper
 {
     text_printf(text, "  outage explore %s", experiment->name);
     if (row->kind == FOUND_ANSWER) {
-        text_printf(text, " --tradeoffs\n      %s\n", words);
+        if (row->question == questions_find_default(experiment))
+            text_add(text, " --tradeoffs");
+        else
+            text_printf(text, " --question %s", questions_get_name(experiment, row->question));
+        text_printf(text, "\n      %s\n", words);
         return;
     }
     if (row->scene_number)

@@ -8,6 +8,7 @@
 #define BATCH_NS         (10 * MS_NS)
 #define BATCH_BYTES_MAX  (1u << 20)
 #define TAIL_BATCH_BYTES (64u << 20)
+#define DRAWN_KEYS_MAX   250000u
 #define RANGE_KEYS_MAX   1000000000u
 
 /* --- the dataset --- */
@@ -218,8 +219,14 @@ void overwrites_apply(struct world *world, uint32_t id, uint32_t count)
     struct store *store = store_at(world, id);
     const uint32_t keys = store->keys.range.count;
     store->dirty += count;
-    for (uint32_t i = 0; i < count && keys != 0 && store->cow.bits != 0; i++)
-        cow_touch(world, id, (uint32_t)stream_below(&store->overwrites.keys, keys), true);
+    if (keys == 0 || store->cow.bits == 0)
+        return;
+    /* All parts of a large range behave alike, so only the writes to its last part are drawn. */
+    const uint32_t parts = (keys + DRAWN_KEYS_MAX - 1) / DRAWN_KEYS_MAX;
+    struct overwrites *overwrites = &store->overwrites;
+    for (overwrites->undrawn += count; overwrites->undrawn >= parts; overwrites->undrawn -= parts)
+        cow_touch_sample(world, id,
+                         keys - 1 - (uint32_t)stream_below(&overwrites->keys, keys / parts), parts);
 }
 
 void overwrites_run(struct world *world, uint32_t id)

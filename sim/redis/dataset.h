@@ -15,6 +15,7 @@ struct overwrites {
     event_id timer;
     uint64_t accrued_ns; /* The writes that were due until then are in `waiting`, or done. */
     uint64_t waiting;
+    uint64_t undrawn;        /* They were applied during a fork, but have copied no pages yet. */
     uint32_t in_turn;        /* The current turn applies so many when its CPU time is spent. */
     uint32_t unacknowledged; /* They were applied, but the turn still waits for the disk. */
     struct stream keys;

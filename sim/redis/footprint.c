@@ -133,6 +133,7 @@ bool cow_begin(struct world *world, uint32_t id)
     cow->span = span;
     cow->pages = cow->most = cow->taken = 0;
     cow->saved = 0;
+    cow->weight = 1;
     return cow->bits != 0 && cow->parts != 0;
 }
 
@@ -147,10 +148,10 @@ static bool page_touch(struct world *world, struct store *store, uint32_t page)
     if ((*word & bit) != 0)
         return false;
     *word |= bit;
-    cow->pages++;
+    cow->pages += cow->weight;
     if (cow->pages > cow->most)
         cow->most = cow->pages;
-    store->extra_ns += COPY_NS;
+    store->extra_ns += (uint64_t)COPY_NS * cow->weight;
     return true;
 }
 
@@ -207,7 +208,7 @@ static void value_touch(struct world *world, uint32_t id, uint32_t key, uint64_t
     for (uint32_t i = edges; i < pages.count; i++)
         copied += page_touch(world, store, first + i);
     uint32_t *parts = arena_at(&world->region, cow->parts);
-    parts[part] += copied;
+    parts[part] += copied * cow->weight;
 }
 
 /* A write to a key that was there copies its value's pages, its entry's and its object's; a new key
@@ -231,6 +232,13 @@ void cow_touch(struct world *world, uint32_t id, uint32_t key, bool existed)
     page_touch(world, store, cow->entry_first + (uint32_t)(order * entries / cow->span));
     uint64_t objects = cow->bucket_first - cow->object_first;
     page_touch(world, store, cow->object_first + (uint32_t)(order * objects / cow->span));
+}
+
+void cow_touch_sample(struct world *world, uint32_t id, uint32_t key, uint32_t weight)
+{
+    store_at(world, id)->cow.weight = weight;
+    cow_touch(world, id, key, true);
+    store_at(world, id)->cow.weight = 1;
 }
 
 uint64_t cow_bytes(const struct world *world, uint32_t id)

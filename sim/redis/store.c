@@ -281,6 +281,7 @@ const struct kind store_kind = {
     .event = store_event,
     .socket = loop_socket,
     .changed = store_changed,
+    .settled = dataset_create,
     .tell = admin_tell,
     .tells = "INFO replication|INFO memory|INFO persistence|"
              "INFO clients|INFO stats|ROLE|DBSIZE|CONFIG GET *|"

@@ -403,6 +403,10 @@ const struct metric store_metrics[] = {
           "성공 응답을 받았지만 마지막 시작 때 복구하지 못한 쓰기 수(overwrites 포함). 이후의 "
           "쓰기에 영향을 받지 않습니다",
           .sense = SENSE_NEUTRAL),
+    FIELD("overwrites_waiting", UNIT_COUNT, GAUGE, overwrites.waiting,
+          "Writes of overwrites= that are due, but that the store has not run yet",
+          "overwrites의 쓰기 중 실행할 시점이 됐지만 아직 처리하지 못한 수",
+          .sense = SENSE_BACKLOG),
     FIELD("restart_lost_keys", UNIT_COUNT, GAUGE, recovery.lost_keys,
           "How many fewer keys the store had after its last startup than before it went down",
           "마지막 시작 직후의 키 수가 다운되기 전보다 줄어든 개수", .sense = SENSE_NEUTRAL),

@@ -267,8 +267,6 @@ void store_changed(struct world *world, uint32_t id, unsigned parameter)
     }
     if (parameter == STORE_MAXMEMORY)
         evict_lowered(world, id);
-    if (parameter == STORE_DATASET)
-        dataset_create(world, id);
     if (parameter == STORE_OVERWRITES)
         overwrites_start(world, id);
     if (parameter != STORE_APPENDONLY)

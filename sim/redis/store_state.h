@@ -116,10 +116,10 @@ struct cow {
     uint64_t taken; /* bytes that the machine counts already */
     uint32_t value_first, entry_first, object_first, bucket_first; /* first page of each kind */
     uint32_t pages_all;
-    uint32_t unused;
-    uint64_t span;  /* key numbers at the fork, over which the pages are spread */
-    uint64_t pages; /* copied pages that the child still holds */
-    uint64_t most;  /* the highest value of `pages` so far */
+    uint32_t weight; /* The pages that the current write copies count so many times. */
+    uint64_t span;   /* key numbers at the fork, over which the pages are spread */
+    uint64_t pages;  /* copied pages that the child still holds */
+    uint64_t most;   /* the highest value of `pages` so far */
     /* u32[COW_PARTS]: copied pages that the child frees after it writes each part */
     ref parts;
     uint32_t saved; /* parts of the keys that it has written */
@@ -477,6 +477,8 @@ bool footprint_follow(struct world *world, uint32_t id);
 void footprint_start(struct world *world, uint32_t id);
 bool cow_begin(struct world *world, uint32_t id);
 void cow_touch(struct world *world, uint32_t id, uint32_t key, bool existed);
+/* Overwrites a key that stands for `weight` keys, each in another part of the dataset. */
+void cow_touch_sample(struct world *world, uint32_t id, uint32_t key, uint32_t weight);
 uint64_t cow_end(struct world *world, uint32_t id); /* bytes that were copied */
 /* copied bytes now (`cow_peak`: the most at one time) */
 uint64_t cow_bytes(const struct world *world, uint32_t id);

@@ -10,9 +10,10 @@
 
 #define NAME_TOPIC "chat-name"
 
-enum { LINK, LINE };
-static const char *const titles[2][2] = {[LINK] = {"Link to paste in chat", "채팅창에 보낼 링크"},
-                                         [LINE] = {"Text to paste in chat", "채팅에 보낼 내용"}};
+enum { LINK, LINE, SETTINGS };
+static const char *const titles[][2] = {[SETTINGS] = {"Settings and notes", "설정과 참고 사항"},
+                                        [LINK] = {"Link to paste in chat", "채팅창에 보낼 링크"},
+                                        [LINE] = {"Text to paste in chat", "채팅에 보낼 내용"}};
 
 struct shown_link {
     size_t at; /* Where the link starts in the model's answer. */
@@ -80,6 +81,18 @@ void for_chat_markdown(struct model *model, const char *table)
         table);
 }
 
+void for_chat_settings(struct model *model, const char *settings, const char *notes)
+{
+    answer_begin(model, SETTINGS, "");
+    struct text answer = TEXT_CLEARED(model->answer);
+    if (settings[0]) {
+        text_add(&answer, tr(model->language, "These settings have been copied.\n\n",
+                             "아래 설정을 복사했습니다.\n\n"));
+        host_copy(settings);
+    }
+    text_add(&answer, notes);
+}
+
 static bool shows(const struct model *model, int what)
 {
     return model->overlay == OVERLAY_ANSWER && (strcmp(model->last_command, titles[what][0]) == 0 ||
@@ -88,7 +101,7 @@ static bool shows(const struct model *model, int what)
 
 bool for_chat_is_shown(const struct model *model)
 {
-    return shows(model, LINK) || shows(model, LINE) ||
+    return shows(model, LINK) || shows(model, LINE) || shows(model, SETTINGS) ||
            (!model->asking && strcmp(model->screen->name, FOR_CHAT_SCREEN) == 0);
 }
 

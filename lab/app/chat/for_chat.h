@@ -13,7 +13,9 @@ void for_chat_link(struct model *model, const char *words, const char *address);
 bool for_chat_append_link(struct text *to, const char *address);
 void for_chat_line(struct model *model, const char *words, const char *line); /* the same */
 void for_chat_markdown(struct model *model, const char *table); /* Shows and copies a table. */
-const char *for_chat_copied(const struct model *model);         /* what is said after host_copy */
+/* Shows the notes, and copies the settings among them unless there are none. */
+void for_chat_settings(struct model *model, const char *settings, const char *notes);
+const char *for_chat_copied(const struct model *model); /* what is said after host_copy */
 /* Text to be copied is on the screen: the terminal keeps the mouse. */
 bool for_chat_is_shown(const struct model *model);
 const char *for_chat_link_shown(const struct model *model); /* within the answer; NULL: none */

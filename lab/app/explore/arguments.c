@@ -5,6 +5,53 @@
 
 #include "lab/app/explore/explore.h"
 
+int explore_find_argument_field(const struct script_fields *fields, const char *word)
+{
+    const char *equals = strchr(word, '=');
+    return equals ? script_fields_find(fields, word, (size_t)(equals - word)) : -1;
+}
+
+/* A released file may have a setting that is called `question`. */
+static bool is_question_argument(const struct experiment *root, const char *word)
+{
+    return strncmp(word, QUESTION_WORD, strlen(QUESTION_WORD)) == 0 &&
+           experiment_find_control(root, "question") == EXPERIMENT_NONE;
+}
+
+struct experiment *explore_apply_question_arguments(struct experiment *experiment,
+                                                    const char *const *words, int *count,
+                                                    const char **rest, enum language language,
+                                                    struct text *why)
+{
+    const struct experiment *root = experiment_get_root(experiment);
+    struct error error = {0};
+    int rest_count = 0;
+    for (int i = 0; i < *count && !error.id; i++) {
+        int index = is_question_argument(root, words[i])
+                        ? questions_parse_name(root, words[i] + strlen(QUESTION_WORD), &error)
+                        : EXPERIMENT_NONE;
+        if (index != EXPERIMENT_NONE)
+            experiment = questions_select(root, index);
+    }
+    struct script_fields fields = experiment->fields;
+    for (int i = 0; i < *count && !error.id; i++) {
+        int field = explore_find_argument_field(&fields, words[i]);
+        if (field >= 0)
+            script_field_parse(&fields.items[field], strchr(words[i], '=') + 1, language, &error);
+        else if (!is_question_argument(root, words[i]))
+            rest[rest_count++] = words[i];
+    }
+    *count = rest_count;
+    if (error.id) {
+        error_add(why, &error, language);
+        return NULL;
+    }
+    return script_fields_are_default(&fields) ||
+                   experiment_set_fields(experiment, &fields, language, why)
+               ? experiment
+               : NULL;
+}
+
 bool explore_apply_argument(struct explore_position *position, const struct experiment *experiment,
                             const char *word, int *control, struct error *error)
 {

@@ -49,9 +49,12 @@ struct explore_position {
 
 struct tradeoffs_view {
     enum { TRADEOFFS_CLOSED, TRADEOFFS_OPEN, TRADEOFFS_WATCHED /* Esc returns to it. */ } state;
+    int question;
     struct tradeoffs_cell cursor;
     bool has_cursor;     /* In a lesson, Enter leads on until the learner selects a figure. */
     bool follows_cursor; /* If the table has to scroll, it keeps the cursor in view. */
+    int field;           /* The one that is being edited. */
+    struct script_fields fields_before; /* Esc restores them. */
 };
 
 struct explore {
@@ -70,6 +73,12 @@ struct explore {
     bool is_preview; /* Only the picture is shown, so no rows are computed. */
     bool is_suspended;
     struct tradeoffs_view tradeoffs;
+    /* While `experiment` is an included one, this keeps the place in its parent. */
+    struct {
+        struct explore_position position;
+        const struct experiment_tour *tour;
+        struct experiment_mask hidden;
+    } parent_view;
     struct explore_rows rows;
     struct player player;
     struct stepper *stepper; /* If the experiment has one, it replaces the rows and the player. */
@@ -99,6 +108,11 @@ void explore_close(struct model *model);
 /* Frees the runs, but keeps the experiment and the position while the sandbox is open. */
 void explore_suspend(struct model *model);
 bool explore_resume(struct model *model); /* Returns false if Explore was not suspended. */
+/* Requests the rows of this experiment, which is the present one or belongs to the same file. */
+void explore_switch_experiment(struct explore *explore, struct experiment *experiment);
+/* Cancels all runs and starts them again with these numbers. Returns false with the reason. */
+bool explore_set_fields(struct explore *explore, const struct script_fields *fields,
+                        enum language language, struct text *why);
 /* Makes the rows of the present position the ones that are computed. */
 void explore_request_rows(struct explore *explore);
 bool explore_is_computing(const struct explore *explore); /* The table is not complete yet. */
@@ -241,6 +255,8 @@ const struct action *explore_list_fault_keys(const struct model *model);
 #define EXPLORE_FIRST_TAB       1000
 #define EXPLORE_FIRST_VALUE     2000
 #define EXPLORE_FIRST_OPTION    3000
+#define EXPLORE_FIRST_FIELD     3100
+#define EXPLORE_NEXT_COLUMN     3200
 #define EXPLORE_FIRST_CELL      4000 /* Plus TRADEOFFS_COLUMNS times the option, plus the column. */
 #define EXPLORE_FIRST_COMPONENT 5000
 

@@ -418,13 +418,16 @@ bool explore_run_common_command(struct model *model, const char *line)
 static bool run_explore_input_line(struct model *model, const char *line)
 {
     struct explore *explore = explore_get_state(model);
-    struct explore_step step = explore_get_next_step(explore);
-    int action = experiment_find_action(explore->experiment, line);
     if (tradeoffs_is_open(explore) && strcmp(line, "y") != 0 && strcmp(line, "Y") != 0) {
+        enum tradeoffs_reply reply = tradeoffs_run_plain_line(model, line);
+        if (reply != TRADEOFFS_NOT_UNDERSTOOD)
+            return reply == TRADEOFFS_CHANGED;
         tradeoffs_close(model);
         if (!line[0] || strcmp(line, "[") == 0)
             return true;
     }
+    struct explore_step step = explore_get_next_step(explore);
+    int action = experiment_find_action(explore->experiment, line);
     /* No clock runs here, so a scene's fault comes at the scene's own time. */
     if (!line[0] && step.kind == EXPLORE_SCENE_FAULT)
         explore_enter_scene(model, step);
@@ -471,7 +474,7 @@ enum plain_way explore_run_plain_mode(struct model *model)
          changed = run_explore_input_line(model, line)) {
         if (changed && tradeoffs_is_open(explore)) {
             explore_print_tradeoffs(model);
-            puts(tr(model->language, "Enter: Back to Explore", "Enter: 실험으로 돌아가기"));
+            tradeoffs_print_plain_choices(model);
         } else if (changed) {
             print_explore_state(model, !listed_choices && !explore_is_touring(explore));
             listed_choices = !explore_is_touring(explore);

@@ -19,6 +19,7 @@ struct row_worker {
     struct explore_row *row;
     struct trial_worker trial;
     struct experiment_run run;
+    struct capacity_trial capacity;
 };
 
 static void record_request_end_time(void *user, const struct record *record)
@@ -29,33 +30,41 @@ static void record_request_end_time(void *user, const struct record *record)
 
 /* --- The runner's callbacks ------------------------------------------------------------------- */
 
+/* The searches take turns, so that all verdicts come before any limit. */
 static bool start_next_queued_row(void *table, void *state, uint64_t index)
 {
     struct explore_rows *rows = table;
+    struct explore_row *next = NULL;
     (void)index;
     for (int i = 0; i < rows->wanted_count; i++) {
-        if (rows->wanted[i]->state != EXPLORE_ROW_QUEUED)
-            continue;
-        rows->wanted[i]->state = EXPLORE_ROW_RUNNING;
-        *(struct row_worker *)state = (struct row_worker){.row = rows->wanted[i]};
-        return true;
+        struct explore_row *row = rows->wanted[i];
+        if (row->state == EXPLORE_ROW_QUEUED &&
+            (!next || row->result.capacity.trial_count < next->result.capacity.trial_count))
+            next = row;
     }
-    return false;
+    if (!next)
+        return false;
+    next->state = EXPLORE_ROW_RUNNING;
+    *(struct row_worker *)state = (struct row_worker){.row = next};
+    return true;
 }
 
 static bool open_row_session(const struct experiment *experiment, struct row_worker *worker)
 {
     struct explore_row *row = worker->row;
-    worker->trial = (struct trial_worker){.owner = worker,
-
-                                          .on_record = record_request_end_time};
+    worker->trial = (struct trial_worker){
+        .owner = worker, .on_record = row->plan.searches_capacity ? NULL : record_request_end_time};
     struct session_options options = trial_worker_make_options(&worker->trial);
     options.sample_ns = 0;
     /* Only a second fault can make a delayed command pointless. Otherwise its error is a mistake.
      */
     if (row->plan.fault_count < 2)
         options.output.passed_over = NULL;
-    bool opened = experiment_run_open(&worker->run, experiment, &row->plan, options);
+    bool opened =
+        row->plan.searches_capacity
+            ? experiment_run_open_trial(&worker->run, &worker->capacity, experiment, &row->plan,
+                                        row->result.capacity.next_users, options)
+            : experiment_run_open(&worker->run, experiment, &row->plan, options);
     worker->trial.session = worker->run.session;
     return opened;
 }
@@ -68,6 +77,8 @@ static bool advance_row_run(void *table, void *state, uint64_t max_events)
     assert(row->state == EXPLORE_ROW_RUNNING);
     if (!worker->run.session)
         return !open_row_session(experiment, worker);
+    if (row->plan.searches_capacity)
+        return capacity_trial_advance(&worker->capacity, max_events * ROW_SLICE_FACTOR);
     bool is_over = experiment_run_advance_to_end(&worker->run, max_events * ROW_SLICE_FACTOR);
     row->now_ns = session_now(worker->run.session);
     return is_over;
@@ -79,6 +90,7 @@ static void release_row_worker(void *state)
     struct row_worker *worker = state;
     if (worker->row && worker->row->state == EXPLORE_ROW_RUNNING)
         *worker->row = (struct explore_row){0};
+    capacity_trial_end(&worker->capacity);
     trial_worker_close(&worker->trial);
     worker->row = NULL;
 }
@@ -88,11 +100,17 @@ static bool store_row_result(void *table, void *state)
     struct row_worker *worker = state;
     (void)table;
     assert(worker->row->state == EXPLORE_ROW_RUNNING);
-    experiment_run_measure_results(&worker->run);
-    worker->row->result = worker->run.result;
-    if (worker->run.result.ended_early_ns)
-        worker->row->end_ns = worker->run.result.ended_early_ns;
-    worker->row->state = EXPLORE_ROW_DONE;
+    struct explore_row *row = worker->row;
+    if (row->plan.searches_capacity) {
+        experiment_run_finish_trial(&worker->run, &worker->capacity, &row->result);
+        row->state = row->result.capacity.is_done ? EXPLORE_ROW_DONE : EXPLORE_ROW_QUEUED;
+    } else {
+        experiment_run_measure_results(&worker->run);
+        row->result = worker->run.result;
+        if (row->result.ended_early_ns)
+            row->end_ns = row->result.ended_early_ns;
+        row->state = EXPLORE_ROW_DONE;
+    }
     release_row_worker(worker);
     return true;
 }

@@ -1,6 +1,8 @@
 /*
  * The rows of a printed table and the cells of a trade-off table: one finished run for each plan.
  *
+ * The search for a capacity is a row too. It goes back to the queue after each of its trials.
+ *
  * A row is looked up by its plan, so a result can never be shown for other settings or faults.
  */
 #ifndef LAB_APP_EXPLORE_ROWS_H
@@ -9,7 +11,7 @@
 #include "lab/course/experiment/tradeoffs.h"
 
 #define EXPLORE_WANTED_ROWS TRADEOFFS_CELLS
-#define EXPLORE_CACHED_ROWS 48
+#define EXPLORE_CACHED_ROWS 50
 
 struct explore_row {
     struct experiment_plan plan;

@@ -61,7 +61,7 @@ static struct explore_step make_step_within_scene(const struct explore *explore,
     if (index + 1 < explore->experiment->scene_count)
         return (struct explore_step){EXPLORE_NEXT_SCENE, index + 1};
     return (struct explore_step){
-        explore->experiment->tradeoffs ? EXPLORE_SHOW_TRADEOFFS : EXPLORE_NEXT_SCENE, 0};
+        questions_count(explore->experiment) ? EXPLORE_SHOW_TRADEOFFS : EXPLORE_NEXT_SCENE, 0};
 }
 
 bool explore_find_scene_step(const struct explore *explore, struct explore_step *step)

@@ -41,6 +41,7 @@ static bool append_plan_address(struct text *to, const struct explore *explore,
     if (!experiment->is_built_in)
         return false;
     text_printf(to, "explore=%s", experiment->name);
+    questions_append_arguments(to, experiment, ',');
     if (tradeoffs_is_open(explore)) {
         text_add(to, "&step=" TRADEOFFS_STEP);
         return true;
@@ -72,7 +73,8 @@ static void append_shell_quoted_path(struct text *to, const char *word)
 static void append_explore_file_command(struct text *to, const struct explore *explore)
 {
     text_add(to, "outage explore ");
-    append_shell_quoted_path(to, explore->experiment->path);
+    append_shell_quoted_path(to, experiment_get_root(explore->experiment)->path);
+    questions_append_arguments(to, explore->experiment, ' ');
     if (tradeoffs_is_open(explore))
         text_add(to, " --tradeoffs");
     else

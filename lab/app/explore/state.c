@@ -267,6 +267,8 @@ void explore_close(struct model *model)
     struct explore *explore = explore_get_state(model);
     if (!explore->experiment)
         return;
+    if (tradeoffs_is_editing(model))
+        model->asking = FIELD_NONE;
     player_close(&explore->player);
     explore_rows_clear(&explore->rows);
     stepper_close(explore);
@@ -302,11 +304,17 @@ void explore_open(struct model *model, struct experiment *experiment,
     explore->host = options->host;
     explore->tour = options->tour;
     explore->hidden = options->hidden;
+    explore->parent_view.position = (struct explore_position){
+        .plan = experiment_get_root(experiment)->defaults, .stop = EXPERIMENT_NONE};
+    if (experiment->parent) {
+        explore->parent_view.tour = options->tour;
+        explore->tour = NULL;
+    }
     explore->position =
         (struct explore_position){.plan = experiment->defaults, .stop = EXPERIMENT_NONE};
     if (options->position)
         explore->position = *options->position;
-    else if (options->tour && options->starts_tour)
+    else if (explore->tour && options->starts_tour)
         explore->position = get_tour_stop_position(explore, 0);
     ensure_visible_tab_selected(explore);
     model->redraw = true;
@@ -317,13 +325,28 @@ void explore_open(struct model *model, struct experiment *experiment,
     start_live_run(explore);
 }
 
-void explore_suspend(struct model *model)
+static void discard_runs(struct explore *explore)
 {
-    struct explore *explore = explore_get_state(model);
     explore->position.clock_ns = explore->player.shown_ns;
     player_close(&explore->player);
     explore_rows_clear(&explore->rows);
-    explore->is_suspended = true;
+}
+
+static void restore_runs(struct explore *explore)
+{
+    explore_request_rows(explore);
+    if (explore->is_live && !explore->position.clock_ns) {
+        explore_restart_clock(explore);
+    } else if (explore->is_live) {
+        explore_move_clock(explore, explore->position.clock_ns);
+        player_play(&explore->player, explore->player.pause_ns);
+    }
+}
+
+void explore_suspend(struct model *model)
+{
+    discard_runs(explore_get_state(model));
+    explore_get_state(model)->is_suspended = true;
 }
 
 bool explore_resume(struct model *model)
@@ -332,12 +355,46 @@ bool explore_resume(struct model *model)
     if (!explore->is_suspended)
         return false;
     explore->is_suspended = false;
-    explore_request_rows(explore);
-    if (explore->is_live) {
-        explore_move_clock(explore, explore->position.clock_ns);
-        player_play(&explore->player, explore->player.pause_ns);
-    }
+    restore_runs(explore);
     return true;
+}
+
+void explore_switch_experiment(struct explore *explore, struct experiment *experiment)
+{
+    if (experiment == explore->experiment) {
+        explore_request_rows(explore);
+        return;
+    }
+    discard_runs(explore);
+    if (!explore->experiment->parent) {
+        explore->parent_view.position = explore->position;
+        explore->parent_view.tour = explore->tour;
+        explore->parent_view.hidden = explore->hidden;
+    }
+    explore->experiment = experiment;
+    if (experiment->parent) {
+        explore->position =
+            (struct explore_position){.plan = experiment->defaults, .stop = EXPERIMENT_NONE};
+        explore->tour = NULL;
+        explore->hidden = (struct experiment_mask){0};
+    } else {
+        explore->position = explore->parent_view.position;
+        explore->tour = explore->parent_view.tour;
+        explore->hidden = explore->parent_view.hidden;
+    }
+    explore->undo_count = 0;
+    explore->selected = 0;
+    ensure_visible_tab_selected(explore);
+    restore_runs(explore);
+}
+
+bool explore_set_fields(struct explore *explore, const struct script_fields *fields,
+                        enum language language, struct text *why)
+{
+    discard_runs(explore);
+    bool is_set = experiment_set_fields(explore->experiment, fields, language, why);
+    restore_runs(explore);
+    return is_set;
 }
 
 /* Another system has opened, which ends Explore unless Explore itself has opened it. */

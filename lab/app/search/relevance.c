@@ -71,11 +71,10 @@ static unsigned compute_score(const struct relevance *relevance)
     return sum / count;
 }
 
-unsigned relevance_score_tradeoffs(const struct terms *terms, const struct experiment *experiment)
+unsigned relevance_score_tradeoffs(const struct terms *terms, const struct experiment *experiment,
+                                   int question)
 {
-    const struct tradeoffs *table = experiment->tradeoffs;
-    if (!table)
-        return 0;
+    const struct tradeoffs *table = questions_get_table(experiment, question);
     struct relevance relevance = weigh_title(terms, experiment);
     weigh_words(&relevance, &table->question, WEIGHT_HEADING);
     /* Every table says what its options cost, whichever words it uses. */
@@ -87,7 +86,11 @@ unsigned relevance_score_tradeoffs(const struct terms *terms, const struct exper
     for (int i = 0; i < table->column_count; i++)
         weigh_words(&relevance, &table->columns[i].measure.label, WEIGHT_LABEL);
     for (int i = 0; i < table->sentence_count; i++)
-        weigh_words(&relevance, &table->answer[i], WEIGHT_LABEL);
+        weigh_words(&relevance, &table->answer[i].text, WEIGHT_LABEL);
+    for (int i = 0; i < table->recommendation_count; i++)
+        weigh_words(&relevance, &table->recommendations[i].text, WEIGHT_LABEL);
+    if (table->warning.in[LANGUAGE_EN])
+        weigh_words(&relevance, &table->warning, WEIGHT_SENTENCE);
     return compute_score(&relevance);
 }
 

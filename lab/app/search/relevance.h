@@ -12,7 +12,8 @@
 #define RELEVANCE_MAX    100
 #define RELEVANCE_STRONG 40
 
-unsigned relevance_score_tradeoffs(const struct terms *terms, const struct experiment *experiment);
+unsigned relevance_score_tradeoffs(const struct terms *terms, const struct experiment *experiment,
+                                   int question);
 /* A scene matches only through a term that the experiment's title lacks. */
 unsigned relevance_score_scene(const struct terms *terms, const struct experiment *experiment,
                                const struct experiment_scene *scene);

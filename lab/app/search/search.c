@@ -205,15 +205,18 @@ static unsigned rank_relevance(unsigned relevance)
 static void search_tradeoffs(const struct query *query, const struct experiment *experiment,
                              uint32_t index)
 {
-    unsigned relevance = relevance_score_tradeoffs(&query->terms, experiment);
-    if (relevance)
-        add_row(query->found,
-                (struct found_row){.kind = FOUND_ANSWER,
-                                   .score = rank_relevance(relevance),
-                                   .experiment = index,
-                                   .tag = &answer_tag},
-                experiment->title.in[query->language],
-                experiment->tradeoffs->question.in[query->language]);
+    for (int i = 0; i < questions_count(experiment); i++) {
+        unsigned relevance = relevance_score_tradeoffs(&query->terms, experiment, i);
+        if (relevance)
+            add_row(query->found,
+                    (struct found_row){.kind = FOUND_ANSWER,
+                                       .score = rank_relevance(relevance),
+                                       .experiment = index,
+                                       .question = i,
+                                       .tag = &answer_tag},
+                    experiment->title.in[query->language],
+                    questions_get_table(experiment, i)->question.in[query->language]);
+    }
 }
 
 /* An experiment has one row, which opens its best scene if that matches as well as the whole. */

@@ -437,17 +437,13 @@ static void report_caption_mistake(void *user, const struct error *error,
         print_finding(check, tr(check->language, "warning: ", "경고: "), error, plan);
 }
 
-/* Frees the experiment, which is NULL if it could not be read. With a `tour`, the experiment is a
- * built-in one that has been checked already, so only that tour is run. */
-static uint32_t check_and_free_experiment(struct experiment_check *check,
-                                          struct experiment *experiment,
-                                          const struct experiment_tour *tour, const char *why)
+/* With a `tour`, the experiment is a built-in one that has been checked already, so only that tour
+ * is run. */
+static uint32_t check_experiment(struct experiment_check *check,
+                                 const struct experiment *experiment,
+                                 const struct experiment_tour *tour)
 {
-    if (!experiment) {
-        if (why[0])
-            check->report(check->user, why);
-        return why[0] != 0;
-    }
+    const struct experiment_check unused = *check;
     check->experiment = experiment;
     check->captions = (struct caption_check){
         .experiment = experiment, .handler = report_caption_mistake, .user = check};
@@ -472,8 +468,25 @@ static uint32_t check_and_free_experiment(struct experiment_check *check,
     for (int i = 0; can_run && i < experiment->tour_count; i++)
         if (!tour || tour == &experiment->tours[i])
             check_tour_stops(check, &experiment->tours[i]);
+    uint32_t count = check->count;
+    for (int i = 0; !tour && i < experiment->question_count; i++) {
+        *check = unused;
+        if (experiment->questions[i].included)
+            count += check_experiment(check, experiment->questions[i].included, NULL);
+    }
+    return count;
+}
+
+/* The experiment is NULL if it could not be read. */
+static uint32_t check_and_free_experiment(struct experiment_check *check,
+                                          struct experiment *experiment,
+                                          const struct experiment_tour *tour, const char *why)
+{
+    if (!experiment && why[0])
+        check->report(check->user, why);
+    uint32_t count = experiment ? check_experiment(check, experiment, tour) : why[0] != 0;
     experiment_free(experiment);
-    return check->count;
+    return count;
 }
 
 uint32_t experiment_check_lesson(const char *folder, uint32_t states, enum language language,
@@ -504,6 +517,6 @@ uint32_t experiment_check_file(const char *path, uint32_t states, enum language 
             : NULL;
     free(source);
     if (experiment)
-        experiment->is_built_in = experiment_is_built_in_path(path);
+        experiment_detect_built_in(experiment);
     return check_and_free_experiment(&check, experiment, NULL, why);
 }

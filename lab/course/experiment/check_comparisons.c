@@ -8,7 +8,8 @@
 #include "lab/base/files/alloc.h"
 #include "lab/course/experiment/tradeoffs.h"
 
-#define MAX_COMPARED_RUNS (TRADEOFFS_CELLS + EXPERIMENT_SCENES * EXPERIMENT_VALUES)
+#define MAX_COMPARED_RUNS                                                                          \
+    (EXPERIMENT_QUESTIONS * TRADEOFFS_CELLS + EXPERIMENT_SCENES * EXPERIMENT_VALUES)
 
 struct comparison_check {
     const struct experiment *experiment;
@@ -26,11 +27,16 @@ static const struct experiment_result *run_plan_once(struct comparison_check *ch
             return &check->runs[i].result;
     assert(check->run_count < MAX_COMPARED_RUNS);
     struct experiment_run *run = &check->runs[check->run_count++];
-    if (experiment_run_open(run, check->experiment, &plan, (struct session_options){0}))
-        experiment_run_advance_to_end(run, 0);
-    experiment_run_measure_results(run);
-    session_close(run->session);
-    run->session = NULL;
+    run->plan = plan;
+    if (plan.searches_capacity) {
+        experiment_search_capacity(check->experiment, &plan, &run->result);
+    } else {
+        if (experiment_run_open(run, check->experiment, &plan, (struct session_options){0}))
+            experiment_run_advance_to_end(run, 0);
+        experiment_run_measure_results(run);
+        session_close(run->session);
+        run->session = NULL;
+    }
     if (run->result.error.id)
         check->handler(check->user, &run->result.error, &plan);
     return &run->result;
@@ -62,6 +68,18 @@ static void check_scene_rows_differ(struct comparison_check *check,
     report_comparison_error(check, &error, scene->line);
 }
 
+/* A sentence's condition need not hold, but it has to make sense. */
+static void check_claim(const struct comparison_check *check, const struct tradeoffs *table,
+                        const struct experiment_result *results[][TRADEOFFS_COLUMNS],
+                        const struct tradeoffs_claim *claim, bool must_hold)
+{
+    struct error error;
+    if (!tradeoffs_verify_claim(table, claim, results[claim->left.option][claim->left.column],
+                                results[claim->right.option][claim->right.column], &error) &&
+        (must_hold || error.id != ERROR_EXPLORE_EXPECT))
+        report_comparison_error(check, &error, claim->line);
+}
+
 static void check_tradeoffs_table(struct comparison_check *check, const struct tradeoffs *table)
 {
     const struct experiment_result *results[TRADEOFFS_OPTIONS][TRADEOFFS_COLUMNS] = {{0}};
@@ -75,12 +93,14 @@ static void check_tradeoffs_table(struct comparison_check *check, const struct t
                 return;
             }
         }
-    for (int i = 0; i < table->claim_count; i++) {
-        const struct tradeoffs_claim *claim = &table->claims[i];
-        if (!tradeoffs_verify_claim(check->experiment, claim,
-                                    results[claim->left.option][claim->left.column],
-                                    results[claim->right.option][claim->right.column], &error))
-            report_comparison_error(check, &error, claim->line);
+    for (int i = 0; i < table->claim_count; i++)
+        check_claim(check, table, results, &table->claims[i], true);
+    for (int i = 0; i < table->recommendation_count + table->sentence_count; i++) {
+        const struct tradeoffs_sentence *sentence =
+            i < table->sentence_count ? &table->answer[i]
+                                      : &table->recommendations[i - table->sentence_count];
+        for (int k = 0; k < sentence->condition_count; k++)
+            check_claim(check, table, results, &sentence->conditions[k], false);
     }
 }
 
@@ -91,8 +111,9 @@ void experiment_check_comparisons(const struct experiment *experiment,
     check->experiment = experiment;
     check->handler = handler;
     check->user = user;
-    if (experiment->tradeoffs)
-        check_tradeoffs_table(check, experiment->tradeoffs);
+    for (int i = 0; i < experiment->question_count; i++)
+        if (experiment->questions[i].table)
+            check_tradeoffs_table(check, experiment->questions[i].table);
     for (int i = 0; i < experiment->scene_count; i++)
         check_scene_rows_differ(check, &experiment->scenes[i]);
     free(check);

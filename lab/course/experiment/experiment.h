@@ -7,7 +7,7 @@
 #define LAB_COURSE_EXPERIMENT_EXPERIMENT_H
 
 #include "lab/search/orders/race.h"
-#include "lab/session/language/language.h"
+#include "lab/session/language/script_fields.h"
 
 /* What one screen shows. */
 #define EXPERIMENT_VISIBLE_CONTROLS 5
@@ -38,6 +38,7 @@
 #define EXPERIMENT_PHASES        32
 #define EXPERIMENT_PLOTS         12
 #define EXPERIMENT_ROLES         32
+#define EXPERIMENT_QUESTIONS     8
 #define EXPERIMENT_FAULTS        24 /* In one run, including its repairs. */
 
 /* In a plan, a repair has this in place of an action. */
@@ -75,6 +76,9 @@ struct experiment_plan {
         uint64_t time_ns;
     } faults[EXPERIMENT_FAULTS]; /* In the order of time. */
     uint64_t moment_ns; /* Unless it is 0, the figures are read here instead of after `settle`. */
+    /* Such a plan varies the users that this probe counts, in place of a single run. */
+    bool searches_capacity;
+    int capacity_probe;
 };
 
 /* The `when=` and `tab=` words of a line. An empty set allows anything. */
@@ -267,6 +271,15 @@ struct experiment_tour {
     uint32_t line;
 };
 
+/* A `tradeoffs question` line has a table, and a `tradeoffs include` line an experiment. */
+struct experiment_question {
+    const char *name;
+    struct tradeoffs *table;
+    struct experiment *included;
+    struct experiment_filter when; /* Where `]` opens this question first. */
+    bool has_filter;
+};
+
 struct experiment {
     const char *path, *name;
     bool is_built_in;
@@ -304,9 +317,15 @@ struct experiment {
         struct experiment_filter when;
     } endings[EXPERIMENT_ENDINGS]; /* The `until` lines. */
     int scene_count, timing_count, ending_count;
-    struct tradeoffs *tradeoffs;    /* NULL without a trade-off table. */
-    uint64_t seed;                  /* Unless it is 0, it replaces the world's seed. */
-    uint64_t moment_ns;             /* When the caption concludes after a fault. */
+    struct experiment_question questions[EXPERIMENT_QUESTIONS]; /* See questions.h. */
+    int question_count;
+    struct tradeoffs *tradeoffs; /* The selected one of its own tables, or NULL if it has none. */
+    struct experiment *parent;   /* The experiment that includes it, or NULL. */
+    struct script_fields fields;
+    const char *source; /* The file before its fields were expanded, or NULL without fields. */
+    size_t world_bytes; /* Where the world ends in it. */
+    uint64_t seed;      /* Unless it is 0, it replaces the world's seed. */
+    uint64_t moment_ns; /* When the caption concludes after a fault. */
     uint64_t warm_up_ns, settle_ns; /* For the plans that no timing matches. */
     uint64_t last_scheduled_ns;     /* The last command that each run has to cover, or 0. */
     struct error warnings[EXPERIMENT_WARNINGS]; /* About lines that seem to be misplaced. */
@@ -331,7 +350,12 @@ static inline bool experiment_is_stepper(const struct experiment *experiment)
  * earlier. Returns NULL with "FILE:LINE:COLUMN: ..." in `why`. */
 struct experiment *experiment_parse(const char *path, const char *source, size_t world_bytes,
                                     enum language language, struct text *why);
-void experiment_free(struct experiment *experiment); /* Accepts NULL. */
+/* Reads the file again with these values. The experiment stays where it is, but its strings and
+ * tables are new, so no run of it may be open. On an error, nothing changes. */
+bool experiment_set_fields(struct experiment *experiment, const struct script_fields *fields,
+                           enum language language, struct text *why);
+/* Also frees its parent, and all that the parent includes. Accepts NULL. */
+void experiment_free(struct experiment *experiment);
 
 /* These return EXPERIMENT_NONE, or NULL, if nothing has the name. */
 int experiment_find_control(const struct experiment *experiment, const char *name);
@@ -360,7 +384,8 @@ bool experiment_parse_execution_order(const struct experiment *experiment, const
 
 struct lesson;
 
-bool experiment_is_built_in_path(const char *path);
+/* Sets `is_built_in` from the path, also in the included experiments. */
+void experiment_detect_built_in(struct experiment *experiment);
 /* Opens a file of SHELF_EXPERIMENTS. These functions return NULL with the reason in `why`. */
 struct experiment *experiment_open_listed(const char *path, enum language language,
                                           struct text *why);

@@ -10,7 +10,7 @@
 
 #define TRADEOFFS_OPTION "tradeoffs="
 
-bool experiment_is_built_in_path(const char *path)
+static bool is_built_in_path(const char *path)
 {
     char home[PLACE_BYTES], built_in[PLACE_BYTES], given[PLACE_BYTES], own[PLACE_BYTES];
     const char *slash = strrchr(path, '/');
@@ -18,6 +18,14 @@ bool experiment_is_built_in_path(const char *path)
         return false;
     text_printf(&TEXT(built_in), "%s/%s", home, slash ? slash + 1 : path);
     return file_real_path(path, given) && file_real_path(built_in, own) && strcmp(given, own) == 0;
+}
+
+void experiment_detect_built_in(struct experiment *experiment)
+{
+    experiment->is_built_in = is_built_in_path(experiment->path);
+    for (int i = 0; i < experiment->question_count; i++)
+        if (experiment->questions[i].included)
+            experiment->questions[i].included->is_built_in = experiment->is_built_in;
 }
 
 static struct experiment *open_experiment_file(const char *path, enum language language,
@@ -38,7 +46,7 @@ struct experiment *experiment_open_listed(const char *path, enum language langua
 {
     struct experiment *experiment = open_experiment_file(path, language, why);
     if (experiment)
-        experiment->is_built_in = experiment_is_built_in_path(path);
+        experiment_detect_built_in(experiment);
     return experiment;
 }
 
@@ -73,6 +81,31 @@ static bool is_tradeoffs_option(const char *word)
     return strncmp(word, TRADEOFFS_OPTION, strlen(TRADEOFFS_OPTION)) == 0;
 }
 
+static bool is_question_option(const char *word)
+{
+    return strncmp(word, QUESTION_WORD, strlen(QUESTION_WORD)) == 0;
+}
+
+/* Returns the question that the lesson names, or else the first. On a mistake it returns
+ * EXPERIMENT_NONE with the reason. */
+static int find_lesson_question(const struct lesson *lesson, const struct experiment *experiment,
+                                enum language language, struct text *why)
+{
+    const struct lesson_text *text = &lesson->text[LANGUAGE_EN];
+    const char *words = text->front[FRONT_EXPLORE].words;
+    for (char word[128]; words && text_list_next(&words, word, sizeof word);) {
+        struct error error;
+        if (!is_question_option(word))
+            continue;
+        int index = questions_parse_name(experiment, word + strlen(QUESTION_WORD), &error);
+        error.line = text->front[FRONT_EXPLORE].line;
+        if (index == EXPERIMENT_NONE)
+            language_error(why, text->path, NULL, &error, language);
+        return index;
+    }
+    return 0;
+}
+
 /* Returns NULL without a reason if the lesson's `explore:` line has no such option. */
 static struct experiment *open_tradeoffs_option(const struct lesson *lesson, enum language language,
                                                 struct text *why)
@@ -83,7 +116,7 @@ static struct experiment *open_tradeoffs_option(const struct lesson *lesson, enu
             continue;
         const char *name = word + strlen(TRADEOFFS_OPTION);
         struct experiment *experiment = open_named_by_lesson(lesson, name, language, why);
-        if (experiment && experiment->tradeoffs)
+        if (experiment && experiment->question_count)
             return experiment;
         if (!why->used)
             append_front_matter_error(why, lesson,
@@ -94,8 +127,9 @@ static struct experiment *open_tradeoffs_option(const struct lesson *lesson, enu
     return NULL;
 }
 
-/* The front matter has `explore: EXPERIMENT [TOUR] [tradeoffs=EXPERIMENT]`. Without it, the lines
- * are in world.lab, whose scheduled faults belong to the questions and are left out. */
+/* The front matter has `explore: EXPERIMENT [TOUR] [tradeoffs=EXPERIMENT] [question=NAME]`. Without
+ * it, the lines are in world.lab, whose scheduled faults belong to the questions and are left out.
+ */
 struct experiment *experiment_open_lesson(const struct lesson *lesson,
                                           const struct experiment_tour **tour,
                                           enum language language, struct text *why)
@@ -117,8 +151,8 @@ struct experiment *experiment_open_lesson(const struct lesson *lesson,
         append_front_matter_error(why, lesson, ERROR_EXPLORE_UNKNOWN, name, language);
     if (!experiment)
         return NULL;
-    bool is_named =
-        text_list_next(&words, tour_name, sizeof tour_name) && !is_tradeoffs_option(tour_name);
+    bool is_named = text_list_next(&words, tour_name, sizeof tour_name) &&
+                    !is_tradeoffs_option(tour_name) && !is_question_option(tour_name);
     *tour = is_named                 ? experiment_find_tour(experiment, tour_name)
             : experiment->tour_count ? &experiment->tours[0]
                                      : NULL;
@@ -127,9 +161,12 @@ struct experiment *experiment_open_lesson(const struct lesson *lesson,
         experiment_free(experiment);
         return NULL;
     }
-    /* A mistake in the option is reported now, and not only at the end of the lesson. */
+    /* A mistake in an option is reported now, and not only at the end of the lesson. */
     size_t reported = why->used;
-    experiment_free(open_tradeoffs_option(lesson, language, why));
+    struct experiment *other = open_tradeoffs_option(lesson, language, why);
+    if (why->used == reported)
+        find_lesson_question(lesson, other ? other : experiment, language, why);
+    experiment_free(other);
     if (why->used == reported)
         return experiment;
     *tour = NULL;
@@ -145,8 +182,11 @@ struct experiment *tradeoffs_open_lesson_experiment(const struct lesson *lesson,
     struct experiment *experiment = open_tradeoffs_option(lesson, language, &TEXT(why));
     if (!experiment)
         experiment = experiment_open_lesson(lesson, &tour, language, &TEXT(why));
-    if (experiment && experiment->tradeoffs)
-        return experiment;
+    int index = experiment && experiment->question_count
+                    ? find_lesson_question(lesson, experiment, language, &TEXT(why))
+                    : EXPERIMENT_NONE;
+    if (index != EXPERIMENT_NONE)
+        return questions_select(experiment, index);
     experiment_free(experiment);
     return NULL;
 }

@@ -21,12 +21,21 @@ struct experiment_loader {
     uint32_t stepper_line;            /* The last line that only a stepper can have, or 0. */
     uint32_t plans_line;              /* The first `scene` or `tradeoffs` line, or 0. */
     size_t world_bytes;               /* Where the world ends in the source. */
+    struct tradeoffs *table;          /* The one that `tradeoffs` lines add to, or NULL. */
+    enum language language;
+    struct text *why;    /* An included file reports its mistake here, in place of `error`. */
+    bool is_included;    /* Such a file cannot include another. */
+    bool keeps_included; /* The file is read again, and its included files are not. */
     bool has_settle;
     bool has_button; /* The tour's last stop has one. */
 };
 
 /* Moves the error to the start of an earlier line (read.c). */
 bool loader_fail_at_line(struct experiment_loader *loader, uint32_t line);
+
+/* Reads a file that the loader's file includes. Returns NULL with the reason in `loader->why`. */
+struct experiment *loader_parse_included(struct experiment_loader *loader, const char *path,
+                                         const char *source);
 
 /* --- Lines (read_lines.c) --------------------------------------------------------------------- */
 
@@ -75,7 +84,7 @@ bool loader_read_name(struct experiment_loader *loader, const char **name);
  * of `key=VALUE`, or NULL. */
 bool loader_accept_flag(struct experiment_loader *loader, const char *flag);
 const char *loader_accept_option(struct experiment_loader *loader, const char *key);
-/* Reads `"Text" [ko="Text"]`, each of which may be `max_cells` wide. */
+/* Reads `"Text" [ko="Text"]`, each of which may be `max_cells` wide, and fills in {FIELD}. */
 bool loader_read_text(struct experiment_loader *loader, size_t max_cells, struct words *to);
 /* Reads a hint, which is a text without placeholders. */
 bool loader_read_hint(struct experiment_loader *loader, struct words *hint);
@@ -90,6 +99,8 @@ bool loader_parse_when_filter(struct experiment_loader *loader, const char *word
                               struct experiment_filter *filter);
 bool loader_parse_tab_filter(struct experiment_loader *loader, const char *words,
                              struct experiment_filter *filter);
+/* Reads the `when=` and `tab=` words that come next. */
+bool loader_read_filter_options(struct experiment_loader *loader, struct experiment_filter *filter);
 /* Makes every run read the metric, and returns its probe or EXPERIMENT_NONE. */
 int loader_add_measured_metric(struct experiment_loader *loader, const char *metric);
 /* Checks the syntax of "METRIC OP VALUE", and makes every run track its metric. */
@@ -124,8 +135,17 @@ bool loader_parse_moment(struct experiment_loader *loader, const char *word, uin
 
 bool loader_read_scene(struct experiment_loader *loader);
 bool loader_read_tradeoffs_line(struct experiment_loader *loader);
-/* Checks that the table, if there is one, is complete. */
+/* Checks that the last table, if there is one, is complete. */
 bool loader_finish_tradeoffs(struct experiment_loader *loader);
+
+/* --- A table's sentences and claims (read_answer.c) ------------------------------------------- */
+
+bool loader_read_tradeoffs_recommendation(struct experiment_loader *loader,
+                                          struct tradeoffs *table);
+bool loader_read_tradeoffs_answer(struct experiment_loader *loader, struct tradeoffs *table);
+bool loader_read_tradeoffs_warning(struct experiment_loader *loader, struct tradeoffs *table);
+bool loader_read_tradeoffs_claim(struct experiment_loader *loader, struct tradeoffs *table);
+bool loader_read_tradeoffs_caveat(struct experiment_loader *loader, struct tradeoffs *table);
 
 /* --- A stepper's lines and options (read_race.c) ---------------------------------------------- */
 

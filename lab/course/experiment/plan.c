@@ -95,7 +95,8 @@ bool plan_equals(const struct experiment *experiment, const struct experiment_pl
                  const struct experiment_plan *b)
 {
     return plan_has_same_values(experiment, a, b) && plan_has_same_faults(a, b) &&
-           a->moment_ns == b->moment_ns;
+           a->moment_ns == b->moment_ns && a->searches_capacity == b->searches_capacity &&
+           a->capacity_probe == b->capacity_probe;
 }
 
 bool plan_has_all_typed_numbers(const struct experiment *experiment,

@@ -272,20 +272,77 @@ static bool read_all_lines(struct experiment_loader *loader, const char *source,
     return true;
 }
 
-struct experiment *experiment_parse(const char *path, const char *source, size_t world_bytes,
-                                    enum language language, struct text *why)
+/* Returns the offset in `to` of the line that starts at this offset in `from`. */
+static size_t translate_line_offset(const char *from, size_t offset, const char *to)
 {
-    struct experiment *experiment = xcalloc(1, sizeof *experiment);
-    struct experiment_loader loader = {
-        .experiment = experiment,
-        .world_bytes = world_bytes,
-        .owner = {.control = EXPERIMENT_NONE, .action = EXPERIMENT_NONE}};
+    const char *at = to;
+    if (offset == SIZE_MAX)
+        return offset;
+    for (size_t i = 0; i < offset && from[i]; i++)
+        if (from[i] == '\n')
+            at += strcspn(at, "\n") + 1;
+    return from[offset] ? (size_t)(at - to) : strlen(to);
+}
+
+/* `values` may be NULL for the defaults. Returns the text to read, or NULL. */
+static const char *expand_fields(struct experiment_loader *loader, const char *source,
+                                 const struct script_fields *values)
+{
+    struct experiment *experiment = loader->experiment;
+    size_t bytes = strlen(source);
+    if (values)
+        experiment->fields = *values;
+    else if (!script_fields_read(&experiment->fields, source, bytes, &loader->error))
+        return NULL;
+    if (!experiment->fields.count)
+        return source;
+    char *expanded = script_fields_expand(&experiment->fields, source, bytes, &loader->error);
+    if (!expanded)
+        return NULL;
+    experiment->source = loader_copy_string(loader, source, bytes);
+    experiment->world_bytes = loader->world_bytes;
+    loader->world_bytes = translate_line_offset(source, loader->world_bytes, expanded);
+    const char *kept = loader_copy_string(loader, expanded, strlen(expanded));
+    free(expanded);
+    return kept;
+}
+
+/* Links and headers name the parent, whichever of its questions is shown. */
+static void adopt_included_experiment(struct experiment *parent, struct experiment *included)
+{
+    struct experiment_loader loader = {.experiment = included};
+    included->parent = parent;
+    included->is_built_in = parent->is_built_in;
+    included->name = loader_copy_string(&loader, parent->name, strlen(parent->name));
+    for (enum language language = 0; language < LANGUAGES; language++)
+        included->title.in[language] = loader_copy_string(&loader, parent->title.in[language],
+                                                          strlen(parent->title.in[language]));
+}
+
+static bool read_source(struct experiment_loader *loader, const char *source)
+{
+    struct experiment *experiment = loader->experiment;
+    bool is_of_lesson = loader->world_bytes != SIZE_MAX;
+    experiment->world = loader_copy_string(loader, source, strlen(source));
+    if (read_all_lines(loader, source, (char *)experiment->world) &&
+        validate_parsed_experiment(loader) && loader_finish_world(loader, source, is_of_lesson))
+        return true;
+    if (loader->error.id)
+        diagnose_paste_error_in_line(&loader->error, &loader->command, source, PASTED_WORLD);
+    return false;
+}
+
+/* The caller sets the loader's `world_bytes`, `language`, `why` and flags. */
+static struct experiment *parse_experiment(struct experiment_loader *loader, const char *path,
+                                           const char *source, const struct script_fields *values)
+{
+    struct experiment *experiment = loader->experiment = xcalloc(1, sizeof *experiment);
     char name[PLACE_BYTES] = "";
+    loader->owner.control = loader->owner.action = EXPERIMENT_NONE;
     place_word(path, &TEXT(name));
-    experiment->path = loader_copy_string(&loader, path, strlen(path));
+    experiment->path = loader_copy_string(loader, path, strlen(path));
     experiment->name = experiment->title.in[LANGUAGE_EN] =
-        loader_copy_string(&loader, name, strlen(name));
-    experiment->world = loader_copy_string(&loader, source, strlen(source));
+        loader_copy_string(loader, name, strlen(name));
     experiment->actions[EXPERIMENT_REPAIR] =
         (struct experiment_action){.key = "r", .label = {{"Repair", "복구"}}};
     experiment->moment_ns = EXPERIMENT_MOMENT_END;
@@ -293,26 +350,86 @@ struct experiment *experiment_parse(const char *path, const char *source, size_t
     experiment->speed = REAL_TIME_SPEED;
     for (int i = 0; i < EXPERIMENT_CONTROLS; i++)
         experiment->defaults.numbers[i] = EXPERIMENT_NO_NUMBER;
-    if (!read_all_lines(&loader, source, (char *)experiment->world) ||
-        !validate_parsed_experiment(&loader) ||
-        !loader_finish_world(&loader, source, world_bytes != SIZE_MAX)) {
-        diagnose_paste_error_in_line(&loader.error, &loader.command, source, PASTED_WORLD);
-        language_error(why, path, &loader.command, &loader.error, language);
+    source = expand_fields(loader, source, values);
+    if (!source || !read_source(loader, source)) {
+        if (loader->error.id)
+            language_error(loader->why, path, source ? &loader->command : NULL, &loader->error,
+                           loader->language);
         experiment_free(experiment);
         return NULL;
     }
     if (!experiment->title.in[LANGUAGE_KO])
         experiment->title.in[LANGUAGE_KO] = experiment->title.in[LANGUAGE_EN];
+    for (int i = 0; i < experiment->question_count; i++)
+        if (experiment->questions[i].included)
+            adopt_included_experiment(experiment, experiment->questions[i].included);
     return experiment;
+}
+
+struct experiment *experiment_parse(const char *path, const char *source, size_t world_bytes,
+                                    enum language language, struct text *why)
+{
+    struct experiment_loader loader = {
+        .world_bytes = world_bytes, .language = language, .why = why};
+    return parse_experiment(&loader, path, source, NULL);
+}
+
+struct experiment *loader_parse_included(struct experiment_loader *loader, const char *path,
+                                         const char *source)
+{
+    struct experiment_loader inner = {.world_bytes = SIZE_MAX,
+                                      .language = loader->language,
+                                      .why = loader->why,
+                                      .is_included = true};
+    return parse_experiment(&inner, path, source, NULL);
+}
+
+static void free_experiment_contents(struct experiment *experiment)
+{
+    for (int i = 0; i < experiment->question_count; i++) {
+        if (experiment->questions[i].included)
+            free_experiment_contents(experiment->questions[i].included);
+        free(experiment->questions[i].included);
+        free(experiment->questions[i].table);
+    }
+    for (uint32_t i = 0; i < experiment->string_count; i++)
+        free(experiment->strings[i]);
+    free((void *)experiment->strings);
+}
+
+bool experiment_set_fields(struct experiment *experiment, const struct script_fields *fields,
+                           enum language language, struct text *why)
+{
+    struct experiment_loader loader = {.world_bytes = experiment->world_bytes,
+                                       .language = language,
+                                       .why = why,
+                                       .keeps_included = true};
+    struct experiment *next =
+        parse_experiment(&loader, experiment->path, experiment->source, fields);
+    if (!next)
+        return false;
+    next->is_built_in = experiment->is_built_in;
+    next->seed = experiment->seed;
+    for (int i = 0; i < experiment->question_count; i++) {
+        next->questions[i].included = experiment->questions[i].included;
+        experiment->questions[i].included = NULL;
+        if (experiment->questions[i].table == experiment->tradeoffs)
+            next->tradeoffs = next->questions[i].table;
+    }
+    if (experiment->parent)
+        adopt_included_experiment(experiment->parent, next);
+    free_experiment_contents(experiment);
+    *experiment = *next;
+    free(next);
+    return true;
 }
 
 void experiment_free(struct experiment *experiment)
 {
     if (!experiment)
         return;
-    for (uint32_t i = 0; i < experiment->string_count; i++)
-        free(experiment->strings[i]);
-    free((void *)experiment->strings);
-    free(experiment->tradeoffs);
+    if (experiment->parent)
+        experiment = experiment->parent;
+    free_experiment_contents(experiment);
     free(experiment);
 }

@@ -3,22 +3,6 @@
 
 #include "lab/course/experiment/loader.h"
 
-/* Reads the `when=` and `tab=` words that come next. */
-static bool read_filter_options(struct experiment_loader *loader, struct experiment_filter *filter)
-{
-    for (const char *words;;) {
-        if ((words = loader_accept_option(loader, "when"))) {
-            if (!loader_parse_when_filter(loader, words, filter))
-                return false;
-        } else if ((words = loader_accept_option(loader, "tab"))) {
-            if (!loader_parse_tab_filter(loader, words, filter))
-                return false;
-        } else {
-            return true;
-        }
-    }
-}
-
 static bool can_filters_overlap(const struct experiment_filter *a,
                                 const struct experiment_filter *b)
 {
@@ -46,7 +30,7 @@ bool loader_read_measure(struct experiment_loader *loader)
         /* No setting has this index, so no tab shows the column, and only JSON has the figure. */
         if (loader_accept_flag(loader, "unlisted"))
             measure.when.tabs = bitset_make_single(EXPERIMENT_CONTROLS);
-        if (!read_filter_options(loader, &measure.when) ||
+        if (!loader_read_filter_options(loader, &measure.when) ||
             !loader_read_measure_options(loader, &measure))
             return false;
     }
@@ -99,7 +83,7 @@ static bool read_plot_for_slot(struct experiment_loader *loader, enum plot_slot 
     bool is_omitted = slot != PLOT_STRIP && loader_accept_flag(loader, "none");
     if (!loader_check_list_capacity(loader, experiment->plot_count, EXPERIMENT_PLOTS, "plot") ||
         (!is_omitted && !read_plot_metric_and_label(loader, &plot)) ||
-        !read_filter_options(loader, &plot.when))
+        !loader_read_filter_options(loader, &plot.when))
         return false;
     experiment->plots[experiment->plot_count++] = plot;
     return loader_expect_end_of_line(loader);
@@ -130,7 +114,7 @@ bool loader_read_view(struct experiment_loader *loader)
         return false;
     struct experiment_view *view = &experiment->views[experiment->view_count++];
     return loader_read_word(loader, &name) && loader_parse_view_name(loader, name, &view->name) &&
-           read_filter_options(loader, &view->when) && loader_expect_end_of_line(loader);
+           loader_read_filter_options(loader, &view->when) && loader_expect_end_of_line(loader);
 }
 
 static bool read_headline_fault_keys_option(struct experiment_loader *loader,
@@ -161,7 +145,7 @@ static bool read_caption_line(struct experiment_loader *loader, struct experimen
     line->line = loader->command.line;
     for (unsigned start = 0; start != loader->word;) {
         start = loader->word;
-        if (!(has_tabs ? read_filter_options(loader, &line->when)
+        if (!(has_tabs ? loader_read_filter_options(loader, &line->when)
                        : loader_read_when_options(loader, &line->when)) ||
             !read_headline_fault_keys_option(loader, line) ||
             !loader_read_last_actions(loader, "last", &line->last_actions) ||

@@ -120,7 +120,8 @@ static bool read_control_line(struct experiment_loader *loader)
                                     "control") ||
         !loader_read_name(loader, &control.name))
         return false;
-    if (experiment_find_control(experiment, control.name) != EXPERIMENT_NONE)
+    if (experiment_find_control(experiment, control.name) != EXPERIMENT_NONE ||
+        script_fields_find(&experiment->fields, control.name, strlen(control.name)) >= 0)
         return loader_fail_with_error(loader, ERROR_LESSON_TWICE, control.name, NULL);
     if (!loader_read_label(loader, &control.label))
         return false;
@@ -333,36 +334,33 @@ static bool read_role_line(struct experiment_loader *loader)
     return loader_expect_end_of_line(loader);
 }
 
+/* The fields have been read before all other lines, but only those that start a line. */
+static bool check_field_line(struct experiment_loader *loader)
+{
+    const char *name;
+    return loader_read_word(loader, &name) &&
+           (script_fields_find(&loader->experiment->fields, name, strlen(name)) >= 0 ||
+            loader_fail_with_error(loader, ERROR_FIELD_INDENTED, NULL, NULL));
+}
+
 bool loader_read_line(struct experiment_loader *loader)
 {
     static const struct {
         const char *name;
         bool (*read)(struct experiment_loader *loader);
-    } lines[] = {{"view", loader_read_view},
-                 {"control", read_control_line},
-                 {"value", read_named_value_line},
-                 {"typed", read_typed_value_line},
-                 {"also", read_additional_commands_line},
-                 {"action", read_action_line},
-                 {"action-repair", read_repair_line},
-                 {"action-role", read_role_line},
-                 {"plot", loader_read_plot},
-                 {"phase", loader_read_phase},
-                 {"measure", loader_read_measure},
-                 {"strip", loader_read_strip},
-                 {"headline", loader_read_headline},
-                 {"warm-up", loader_read_warm_up},
-                 {"settle", loader_read_settle},
-                 {"length", loader_read_length},
-                 {"speed", loader_read_speed},
-                 {"moment", loader_read_moment},
-                 {"until", loader_read_until},
-                 {"scene", loader_read_scene},
-                 {"tradeoffs", loader_read_tradeoffs_line},
-                 {"tour", loader_read_tour_line},
-                 {"request", loader_read_request},
-                 {"invariant", loader_read_invariant},
-                 {"value-column", loader_read_value_column}};
+    } lines[] = {{"view", loader_read_view},           {"field", check_field_line},
+                 {"control", read_control_line},       {"value", read_named_value_line},
+                 {"typed", read_typed_value_line},     {"also", read_additional_commands_line},
+                 {"action", read_action_line},         {"action-repair", read_repair_line},
+                 {"action-role", read_role_line},      {"plot", loader_read_plot},
+                 {"phase", loader_read_phase},         {"measure", loader_read_measure},
+                 {"strip", loader_read_strip},         {"headline", loader_read_headline},
+                 {"warm-up", loader_read_warm_up},     {"settle", loader_read_settle},
+                 {"length", loader_read_length},       {"speed", loader_read_speed},
+                 {"moment", loader_read_moment},       {"until", loader_read_until},
+                 {"scene", loader_read_scene},         {"tradeoffs", loader_read_tradeoffs_line},
+                 {"tour", loader_read_tour_line},      {"request", loader_read_request},
+                 {"invariant", loader_read_invariant}, {"value-column", loader_read_value_column}};
     const char *name = command_word(&loader->command, 0);
     size_t index = 0;
     while (strcmp(lines[index].name, name) != 0) {

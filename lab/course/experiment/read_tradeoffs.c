@@ -1,17 +1,18 @@
-/* Reads the `tradeoffs` lines. */
+/* Reads the `tradeoffs` lines that start a question and build its table. */
 #include <string.h>
 
 #include "lab/base/files/alloc.h"
+#include "lab/base/paths/places.h"
+#include "lab/base/words/words.h"
 #include "lab/course/experiment/loader.h"
 #include "lab/course/experiment/tradeoffs.h"
-#include "lab/course/lesson/lesson.h"
+#include "lab/course/lesson/reading.h"
 #include "lab/session/snapshot/metric_name.h"
 
-#define ONE_ROW_CELLS  78 /* The width of the text on a screen of 80 columns. */
-#define TWO_ROWS_CELLS 156
-#define SENTENCE_CELLS 240
-#define CAVEAT_CELLS   600
-#define MIN_OPTIONS    2
+#define ONE_ROW_CELLS         78 /* The width of the text on a screen of 80 columns. */
+#define TWO_ROWS_CELLS        156
+#define DEFAULT_QUESTION_NAME "main"
+#define MIN_OPTIONS           2
 
 /* --- The question and the options ------------------------------------------------------------- */
 
@@ -25,15 +26,92 @@ static bool read_settings_without_faults(struct experiment_loader *loader,
     return !plan->fault_count || loader_fail_with_error(loader, ERROR_TRADEOFFS_FAULT, NULL, NULL);
 }
 
+/* Ends the previous question. Returns NULL on a mistake. */
+static struct experiment_question *add_question(struct experiment_loader *loader, bool has_name)
+{
+    struct experiment *experiment = loader->experiment;
+    const char *name = DEFAULT_QUESTION_NAME;
+    if (!loader_finish_tradeoffs(loader) ||
+        !loader_check_list_capacity(loader, experiment->question_count, EXPERIMENT_QUESTIONS,
+                                    "tradeoffs question") ||
+        (has_name && !loader_read_name(loader, &name)))
+        return NULL;
+    if (questions_parse_name(experiment, name, &(struct error){0}) != EXPERIMENT_NONE) {
+        loader_fail_with_error(loader, ERROR_LESSON_TWICE, has_name ? name : "tradeoffs question",
+                               NULL);
+        return NULL;
+    }
+    loader->table = NULL;
+    experiment->questions[experiment->question_count].name = name;
+    return &experiment->questions[experiment->question_count++];
+}
+
+static bool read_question_filter(struct experiment_loader *loader,
+                                 struct experiment_question *question)
+{
+    const unsigned first = loader->word;
+    /* A released file may have a setting with the name of one of these options. */
+    if (experiment_find_control(loader->experiment, "when") != EXPERIMENT_NONE ||
+        experiment_find_control(loader->experiment, "tab") != EXPERIMENT_NONE)
+        return true;
+    bool is_valid = loader_read_filter_options(loader, &question->when);
+    question->has_filter = loader->word != first;
+    return is_valid;
+}
+
 static bool read_tradeoffs_question(struct experiment_loader *loader, struct tradeoffs *table)
 {
-    if (table)
-        return loader_fail_with_error(loader, ERROR_LESSON_TWICE, "tradeoffs question", NULL);
-    table = loader->experiment->tradeoffs = xcalloc(1, sizeof *table);
+    const struct command *line = &loader->command;
+    struct experiment_question *question =
+        add_question(loader, loader->word + 1 < line->count && !line->words[loader->word].quoted &&
+                                 line->words[loader->word + 1].quoted);
+    if (!question)
+        return false;
+    table = loader->table = question->table = xcalloc(1, sizeof *table);
+    if (!loader->experiment->tradeoffs)
+        loader->experiment->tradeoffs = table;
     table->base = loader->experiment->defaults;
-    table->line = loader->command.line;
+    table->line = line->line;
     return loader_read_text(loader, ONE_ROW_CELLS, &table->question) &&
+           read_question_filter(loader, question) &&
            read_settings_without_faults(loader, &table->base, &(uint32_t){0}, &(int){0});
+}
+
+/* A file may come from a stranger, so it can name only files beside or below itself. */
+static bool open_included_file(struct experiment_loader *loader, const char *name,
+                               struct experiment_question *question)
+{
+    const char *parent = loader->experiment->path, *slash = strrchr(parent, '/');
+    char path[PLACE_BYTES] = "";
+    if (loader->is_included || name[0] == '/' || strstr(name, ".."))
+        return loader_fail_with_error(loader, ERROR_TRADEOFFS_INCLUDE, name, NULL);
+    text_printf(&TEXT(path), "%.*s%s", slash ? (int)(slash + 1 - parent) : 0, parent, name);
+    char *source = reading_file(path, NULL, &loader->error);
+    if (!source)
+        return loader_fail_at_last_word(loader);
+    loader->error.id = NULL;
+    question->included = loader_parse_included(loader, path, source);
+    free(source);
+    return question->included &&
+           (question->included->question_count == 1 ||
+            loader_fail_with_error(loader, ERROR_TRADEOFFS_INCLUDE, name, NULL));
+}
+
+static bool read_tradeoffs_include(struct experiment_loader *loader, struct tradeoffs *table)
+{
+    struct experiment_question *question = add_question(loader, true);
+    const char *name;
+    (void)table;
+    return question && loader_read_word(loader, &name) &&
+           (loader->keeps_included || open_included_file(loader, name, question)) &&
+           read_question_filter(loader, question);
+}
+
+static bool read_tradeoffs_cumulative(struct experiment_loader *loader, struct tradeoffs *table)
+{
+    (void)loader;
+    table->is_cumulative = true;
+    return true;
 }
 
 static bool read_tradeoffs_conditions(struct experiment_loader *loader, struct tradeoffs *table)
@@ -71,6 +149,26 @@ static bool read_tradeoffs_suits(struct experiment_loader *loader, struct tradeo
     return loader_read_text(loader, ONE_ROW_CELLS, &table->options[table->option_count - 1].suits);
 }
 
+static bool read_tradeoffs_settings(struct experiment_loader *loader, struct tradeoffs *table)
+{
+    char lines[COMMAND_BYTES] = "";
+    struct text text = TEXT(lines);
+    const char *line;
+    if (!table->option_count)
+        return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "tradeoffs settings",
+                                      "tradeoffs option");
+    const char **settings = &table->options[table->option_count - 1].settings;
+    text_add(&text, *settings ? *settings : "");
+    do {
+        if (!loader_read_word(loader, &line))
+            return false;
+        text_printf(&text, "%s\n", line);
+    } while (loader->word < loader->command.count);
+    *settings = loader_copy_string(loader, lines, text.used);
+    return !text.cut ||
+           loader_fail_with_error(loader, ERROR_EXPLORE_LONG, GROUPED(COMMAND_BYTES), NULL);
+}
+
 /* --- The columns ------------------------------------------------------------------------------ */
 
 /* A column may read a metric at another moment than Explore does, and then gets its own probe. */
@@ -93,6 +191,14 @@ static bool read_column_options(struct experiment_loader *loader, struct tradeof
     for (unsigned start = 0; start != loader->word;) {
         start = loader->word;
         before |= loader_accept_flag(loader, "before");
+        column->is_unranked |= loader_accept_flag(loader, "unranked");
+        if (loader_accept_flag(loader, "verdict"))
+            column->kind = TRADEOFFS_VERDICT;
+        if (loader_accept_flag(loader, "capacity"))
+            column->kind = TRADEOFFS_CAPACITY;
+        const char *good = loader_accept_option(loader, "good");
+        if (good && !loader_add_condition(loader, good, &column->good))
+            return false;
         const char *best = loader_accept_option(loader, "best");
         if (best) {
             column->is_higher_better = strcmp(best, "high") == 0;
@@ -114,6 +220,7 @@ static bool read_column_options(struct experiment_loader *loader, struct tradeof
 static bool read_tradeoffs_column(struct experiment_loader *loader, struct tradeoffs *table)
 {
     struct tradeoffs_column column = {.measure = {.red = EXPERIMENT_NONE, .blank = EXPERIMENT_NONE},
+                                      .good = EXPERIMENT_NONE,
                                       .plan = table->base,
                                       .tab = EXPERIMENT_NONE,
                                       .line = loader->command.line};
@@ -133,6 +240,8 @@ static bool read_tradeoffs_column(struct experiment_loader *loader, struct trade
         !read_column_options(loader, &column) ||
         !loader_read_changes(loader, &column.plan, &column.controls, &(int){0}))
         return false;
+    if (column.kind != TRADEOFFS_METRIC && column.plan.fault_count)
+        return loader_fail_with_error(loader, ERROR_TRADEOFFS_CAPACITY_FAULT, NULL, NULL);
     table->columns[table->column_count++] = column;
     return true;
 }
@@ -146,93 +255,9 @@ static bool read_tradeoffs_note(struct experiment_loader *loader, struct tradeof
     if (!loader_check_list_capacity(loader, column->note_count, TRADEOFFS_NOTES, "tradeoffs note"))
         return false;
     struct tradeoffs_note *note = &column->notes[column->note_count++];
+    note->replaces_figure = loader_accept_flag(loader, "instead");
+    note->is_exact = loader_accept_flag(loader, "exact");
     return loader_read_guard(loader, &note->guard) && loader_read_label(loader, &note->text);
-}
-
-/* --- The answer and its claims ---------------------------------------------------------------- */
-
-static bool parse_cell_or_fail(struct experiment_loader *loader, const char *name,
-                               struct tradeoffs_cell *cell)
-{
-    return tradeoffs_parse_cell(loader->experiment->tradeoffs, name, cell) ||
-           loader_fail_with_error(loader, ERROR_TRADEOFFS_CELL, name, NULL);
-}
-
-struct answer_check {
-    struct experiment_loader *loader;
-    bool is_valid;
-};
-
-static bool check_answer_placeholder(void *user, const char *placeholder, struct text *to)
-{
-    struct answer_check *check = user;
-    (void)to;
-    if (check->is_valid)
-        check->is_valid =
-            parse_cell_or_fail(check->loader, placeholder, &(struct tradeoffs_cell){0});
-    return true;
-}
-
-static bool read_tradeoffs_answer(struct experiment_loader *loader, struct tradeoffs *table)
-{
-    struct answer_check check = {loader, true};
-    char ignored[1];
-    if (!loader_check_list_capacity(loader, table->sentence_count, TRADEOFFS_SENTENCES,
-                                    "tradeoffs answer"))
-        return false;
-    struct words *sentence = &table->answer[table->sentence_count++];
-    if (!loader_read_text(loader, SENTENCE_CELLS, sentence))
-        return false;
-    for (int language = 0; language < LANGUAGES; language++)
-        lesson_prose(&TEXT(ignored), sentence->in[language], check_answer_placeholder, &check);
-    return check.is_valid;
-}
-
-static bool read_claim_right_side(struct experiment_loader *loader, struct tradeoffs_claim *claim)
-{
-    const char *word;
-    if (!loader_read_word(loader, &word))
-        return false;
-    if (strchr(word, ':')) {
-        claim->compared = TRADEOFFS_WITH_CELL;
-        return parse_cell_or_fail(loader, word, &claim->right);
-    }
-    claim->compared = strcmp(word, "down") == 0 ? TRADEOFFS_WITH_DOWN : TRADEOFFS_WITH_NUMBER;
-    claim->number = loader_copy_string(loader, word, strlen(word));
-    return true;
-}
-
-static bool read_tradeoffs_claim(struct experiment_loader *loader, struct tradeoffs *table)
-{
-    struct command words;
-    char text[COMMAND_BYTES] = "";
-    const char *word;
-    if (!loader_check_list_capacity(loader, table->claim_count, TRADEOFFS_CLAIMS,
-                                    "tradeoffs expect"))
-        return false;
-    struct tradeoffs_claim *claim = &table->claims[table->claim_count++];
-    command_tail(&words, &loader->command, loader->word);
-    language_join(&TEXT(text), &words);
-    claim->text = loader_copy_string(loader, text, strlen(text));
-    claim->line = loader->command.line;
-    if (!loader_read_word(loader, &word) || !parse_cell_or_fail(loader, word, &claim->left) ||
-        !loader_read_word(loader, &word) ||
-        !language_operator(&loader->command, loader->word - 1, &claim->comparison,
-                           &loader->error) ||
-        !read_claim_right_side(loader, claim))
-        return false;
-    if (claim->comparison != OP_NEAR || !loader_accept_flag(loader, "within"))
-        return true;
-    return loader_read_word(loader, &word) &&
-           (language_number(word, UNIT_PERCENT, &claim->tolerance, &loader->error) ||
-            loader_fail_at_last_word(loader));
-}
-
-static bool read_tradeoffs_caveat(struct experiment_loader *loader, struct tradeoffs *table)
-{
-    return loader_check_list_capacity(loader, table->caveat_count, TRADEOFFS_CAVEATS,
-                                      "tradeoffs caveat") &&
-           loader_read_text(loader, CAVEAT_CELLS, &table->caveats[table->caveat_count++]);
 }
 
 /* --- The whole -------------------------------------------------------------------------------- */
@@ -243,16 +268,24 @@ bool loader_read_tradeoffs_line(struct experiment_loader *loader)
         const char *verb, *usage;
         bool (*read)(struct experiment_loader *loader, struct tradeoffs *table);
     } lines[] = {
-        {"question", "tradeoffs question \"TEXT\" [SETTING=VALUE...]", read_tradeoffs_question},
+        {"question", "tradeoffs question [NAME] \"TEXT\" [SETTING=VALUE...]",
+         read_tradeoffs_question},
+        {"include", "tradeoffs include NAME FILE", read_tradeoffs_include},
         {"conditions", "tradeoffs conditions \"TEXT\"", read_tradeoffs_conditions},
+        {"cumulative", "tradeoffs cumulative", read_tradeoffs_cumulative},
         {"option", "tradeoffs option NAME \"LABEL\" [SETTING=VALUE...]", read_tradeoffs_option},
         {"suits", "tradeoffs suits \"TEXT\"", read_tradeoffs_suits},
+        {"settings", "tradeoffs settings \"LINE\"...", read_tradeoffs_settings},
         {"column", "tradeoffs column NAME METRIC \"LABEL\" [CHANGE...]", read_tradeoffs_column},
-        {"note", "tradeoffs note if=\"CONDITION\" \"TEXT\"", read_tradeoffs_note},
-        {"answer", "tradeoffs answer \"SENTENCE\"", read_tradeoffs_answer},
-        {"expect", "tradeoffs expect OPTION:COLUMN OP OPTION:COLUMN|VALUE", read_tradeoffs_claim},
-        {"caveat", "tradeoffs caveat \"TEXT\"", read_tradeoffs_caveat}};
-    struct tradeoffs *table = loader->experiment->tradeoffs;
+        {"note", "tradeoffs note [instead|exact] if=\"CONDITION\" \"TEXT\"", read_tradeoffs_note},
+        {"recommend", "tradeoffs recommend [if=\"CLAIM\"...] \"TEXT\"",
+         loader_read_tradeoffs_recommendation},
+        {"answer", "tradeoffs answer [if=\"CLAIM\"...] \"SENTENCE\"", loader_read_tradeoffs_answer},
+        {"warning", "tradeoffs warning \"TEXT\"", loader_read_tradeoffs_warning},
+        {"expect", "tradeoffs expect OPTION:COLUMN OP OPTION:COLUMN|VALUE",
+         loader_read_tradeoffs_claim},
+        {"caveat", "tradeoffs caveat \"TEXT\"", loader_read_tradeoffs_caveat}};
+    struct tradeoffs *table = loader->table;
     char known[sizeof loader->error.arguments[0]] = "";
     struct text list = TEXT(known);
     const char *verb;
@@ -262,7 +295,7 @@ bool loader_read_tradeoffs_line(struct experiment_loader *loader)
         text_printf(&list, "%s%s", i ? "|" : "", lines[i].verb);
         if (strcmp(lines[i].verb, verb) != 0)
             continue;
-        if (!table && lines[i].read != read_tradeoffs_question)
+        if (!table && !word_listed(verb, "question include"))
             return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, verb, "tradeoffs question");
         loader->usage = lines[i].usage;
         return lines[i].read(loader, table) && loader_expect_end_of_line(loader);
@@ -270,24 +303,24 @@ bool loader_read_tradeoffs_line(struct experiment_loader *loader)
     return loader_fail_with_error(loader, ERROR_NOT_A_CHOICE, verb, known);
 }
 
-static const char *find_missing_tradeoffs_line(const struct tradeoffs *table)
+static const char *find_missing_tradeoffs_line(const struct tradeoffs *table, bool has_fields)
 {
     if (table->option_count < MIN_OPTIONS)
         return "option";
     if (!table->column_count)
         return "column";
-    if (!table->sentence_count)
+    if (!table->sentence_count && !table->recommendation_count)
         return "answer";
-    return table->conditions.in[LANGUAGE_EN] ? NULL : "conditions";
+    return table->conditions.in[LANGUAGE_EN] || has_fields ? NULL : "conditions";
 }
 
 /* A setting that has no effect, or that a column overrides, would make the row's label false. */
 static bool validate_cell_settings(struct experiment_loader *loader, struct tradeoffs_cell cell)
 {
     const struct experiment *experiment = loader->experiment;
-    const struct tradeoffs_option *option = &experiment->tradeoffs->options[cell.option];
-    const struct tradeoffs_column *column = &experiment->tradeoffs->columns[cell.column];
-    const struct experiment_plan plan = tradeoffs_make_plan(experiment->tradeoffs, cell);
+    const struct tradeoffs_option *option = &loader->table->options[cell.option];
+    const struct tradeoffs_column *column = &loader->table->columns[cell.column];
+    const struct experiment_plan plan = tradeoffs_make_plan(loader->table, cell);
     for (int i = 0; i < experiment->control_count; i++) {
         if (bitset_contains(option->controls & column->controls, i)) {
             error_set(&loader->error, ERROR_TRADEOFFS_OVERRIDE, 0, experiment->controls[i].name,
@@ -303,13 +336,19 @@ static bool validate_cell_settings(struct experiment_loader *loader, struct trad
 
 bool loader_finish_tradeoffs(struct experiment_loader *loader)
 {
-    const struct tradeoffs *table = loader->experiment->tradeoffs;
+    const struct tradeoffs *table = loader->table;
     if (!table)
         return true;
-    const char *missing = find_missing_tradeoffs_line(table);
+    const char *missing = find_missing_tradeoffs_line(table, loader->experiment->fields.count > 0);
     if (missing) {
         error_set(&loader->error, ERROR_TRADEOFFS_MISSING, 0, missing);
         return loader_fail_at_line(loader, table->line);
+    }
+    if (table->recommendation_count &&
+        table->recommendations[table->recommendation_count - 1].condition_count) {
+        error_set(&loader->error, ERROR_TRADEOFFS_FALLBACK, 0, NULL);
+        return loader_fail_at_line(
+            loader, table->recommendations[table->recommendation_count - 1].conditions[0].line);
     }
     for (int option = 0; option < table->option_count; option++) {
         if (!table->options[option].suits.in[LANGUAGE_EN]) {

@@ -86,14 +86,52 @@ const char *loader_accept_option(struct experiment_loader *loader, const char *k
     return word + bytes + 1;
 }
 
+struct field_filling {
+    const struct script_fields *fields;
+    enum language language;
+};
+
+static bool fill_field_placeholder(void *user, const char *placeholder, struct text *to)
+{
+    const struct field_filling *filling = user;
+    struct quantity quantity;
+    bool uses_field;
+    if (!script_expression_evaluate(filling->fields, placeholder, strlen(placeholder), &quantity,
+                                    &uses_field) ||
+        !uses_field)
+        return false;
+    quantity_append_readable(to, quantity, filling->language);
+    return true;
+}
+
+/* The limit applies without the fields' values, so that no typed number can make a file invalid. */
+static size_t count_cells_without_fields(struct experiment_loader *loader, const char *words)
+{
+    size_t cells = text_cells(words, strlen(words));
+    for (const char *open = words, *close;
+         loader->experiment->fields.count && (open = strchr(open, '{')) &&
+         (close = strchr(open, '}'));
+         open = close)
+        if (script_expression_evaluate(&loader->experiment->fields, open + 1,
+                                       (size_t)(close - open - 1), &(struct quantity){0}, NULL))
+            cells -= (size_t)(close - open);
+    return cells;
+}
+
 /* Pairs of backticks become the marks of code, as in a lesson's prose. */
 static bool validate_and_copy_text(struct experiment_loader *loader, const char *words,
-                                   size_t max_cells, const char **kept)
+                                   size_t max_cells, enum language language, const char **kept)
 {
+    char filled[COMMAND_BYTES];
     if (!words[0])
         return loader_fail_with_error(loader, ERROR_EXPLORE_LABEL, loader->usage, NULL);
-    if (text_cells(words, strlen(words)) > max_cells)
+    if (count_cells_without_fields(loader, words) > max_cells)
         return loader_fail_with_error(loader, ERROR_EXPLORE_LONG, GROUPED(max_cells), NULL);
+    if (loader->experiment->fields.count) {
+        lesson_prose(&TEXT_CLEARED(filled), words, fill_field_placeholder,
+                     &(struct field_filling){&loader->experiment->fields, language});
+        words = filled;
+    }
     char *copy = (char *)loader_copy_string(loader, words, strlen(words));
     for (char *open = copy, *close;
          (open = strchr(open, '`')) && (close = strchr(open + 1, '`'));) {
@@ -114,11 +152,14 @@ bool loader_read_text(struct experiment_loader *loader, size_t max_cells, struct
         return loader_fail_with_error(
             loader, english[0] == '\'' ? ERROR_EXPLORE_SINGLE_QUOTES : ERROR_EXPLORE_LABEL,
             loader->usage, NULL);
-    if (!validate_and_copy_text(loader, english, max_cells, &to->in[LANGUAGE_EN]))
+    if (!validate_and_copy_text(loader, english, max_cells, LANGUAGE_EN, &to->in[LANGUAGE_EN]))
         return false;
     to->in[LANGUAGE_KO] = to->in[LANGUAGE_EN];
     korean = loader_accept_option(loader, "ko");
-    return !korean || validate_and_copy_text(loader, korean, max_cells, &to->in[LANGUAGE_KO]);
+    if (!korean && !loader->experiment->fields.count)
+        return true;
+    return validate_and_copy_text(loader, korean ? korean : english, max_cells, LANGUAGE_KO,
+                                  &to->in[LANGUAGE_KO]);
 }
 
 bool loader_read_label(struct experiment_loader *loader, struct words *label)
@@ -239,6 +280,21 @@ bool loader_parse_tab_filter(struct experiment_loader *loader, const char *words
         filter->tabs |= bitset_make_single(control);
     }
     return true;
+}
+
+bool loader_read_filter_options(struct experiment_loader *loader, struct experiment_filter *filter)
+{
+    for (const char *words;;) {
+        if ((words = loader_accept_option(loader, "when"))) {
+            if (!loader_parse_when_filter(loader, words, filter))
+                return false;
+        } else if ((words = loader_accept_option(loader, "tab"))) {
+            if (!loader_parse_tab_filter(loader, words, filter))
+                return false;
+        } else {
+            return true;
+        }
+    }
 }
 
 bool loader_read_condition(struct experiment_loader *loader, const char *text,

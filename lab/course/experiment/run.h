@@ -6,7 +6,7 @@
 #define LAB_COURSE_EXPERIMENT_RUN_H
 
 #include "lab/course/experiment/operation.h"
-#include "lab/session/session.h"
+#include "lab/search/limit/capacity.h"
 
 #define EXPERIMENT_POLL_NS (50 * MS_NS) /* How often the `until` lines are evaluated. */
 
@@ -26,6 +26,7 @@ struct experiment_result {
     uint64_t growing; /* The probes that are a downtime which would have gone on growing. */
     struct plan_operation operations[EXPERIMENT_FAULTS]; /* What each of the other faults did. */
     struct experiment_damage damage, baseline; /* They differ by the latest fault's own cost. */
+    struct capacity_search capacity; /* A plan that searches for it has nothing else but `error`. */
     struct error error; /* Why the run failed, with its line and column; `id` is NULL otherwise. */
 };
 
@@ -81,6 +82,22 @@ bool experiment_run_targets_component(const struct experiment_run *run,
 bool experiment_run_has_pending_commands(const struct experiment_run *run);
 /* Notes that the plan's next fault is about to run as this operation. */
 void experiment_run_record_operation(struct experiment_run *run, struct plan_operation operation);
+
+/* --- Capacity (run_capacity.c) ---------------------------------------------------------------- */
+
+/* Opens the run for one trial of a plan's search. The caller advances the trial if this succeeds,
+ * and in either case finishes it and closes the session. */
+bool experiment_run_open_trial(struct experiment_run *run, struct capacity_trial *trial,
+                               const struct experiment *experiment,
+                               const struct experiment_plan *plan, uint64_t users,
+                               struct session_options options);
+/* Adds the verdict or the error to `result`, which starts zeroed and outlasts the trials. */
+void experiment_run_finish_trial(struct experiment_run *run, struct capacity_trial *trial,
+                                 struct experiment_result *result);
+/* Runs all the trials. */
+void experiment_search_capacity(const struct experiment *experiment,
+                                const struct experiment_plan *plan,
+                                struct experiment_result *result);
 
 /* --- Results and scripts ---------------------------------------------------------------------- */
 

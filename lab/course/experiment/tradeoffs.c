@@ -36,14 +36,23 @@ bool tradeoffs_parse_cell(const struct tradeoffs *table, const char *name,
     return cell->option != EXPERIMENT_NONE && cell->column != EXPERIMENT_NONE;
 }
 
-struct experiment_plan tradeoffs_make_plan(const struct tradeoffs *table,
-                                           struct tradeoffs_cell cell)
+struct experiment_plan tradeoffs_make_watched_plan(const struct tradeoffs *table,
+                                                   struct tradeoffs_cell cell)
 {
     assert(cell.option >= 0 && cell.option < table->option_count);
     assert(cell.column >= 0 && cell.column < table->column_count);
     const struct tradeoffs_column *column = &table->columns[cell.column];
     struct experiment_plan plan = column->plan;
     plan_copy_values(&plan, &table->options[cell.option].plan, ~column->controls);
+    return plan;
+}
+
+struct experiment_plan tradeoffs_make_plan(const struct tradeoffs *table,
+                                           struct tradeoffs_cell cell)
+{
+    struct experiment_plan plan = tradeoffs_make_watched_plan(table, cell);
+    plan.searches_capacity = table->columns[cell.column].kind != TRADEOFFS_METRIC;
+    plan.capacity_probe = plan.searches_capacity ? table->columns[cell.column].measure.probe : 0;
     return plan;
 }
 
@@ -56,6 +65,41 @@ int tradeoffs_get_tab(const struct experiment *experiment, struct tradeoffs_cell
         if (tabs[i] != EXPERIMENT_NONE && plan_has_control(experiment, &plan, tabs[i]))
             return tabs[i];
     return 0;
+}
+
+bool tradeoffs_get_value(const struct tradeoffs_column *column,
+                         const struct experiment_result *result, struct value *value)
+{
+    const struct capacity_search *search = &result->capacity;
+    if (column->kind == TRADEOFFS_METRIC) {
+        *value = result->figures[column->measure.probe];
+        return experiment_result_has_figure(result, &column->measure);
+    }
+    *value = (struct value){.unit = UNIT_COUNT,
+                            .number = (int64_t)(column->kind == TRADEOFFS_VERDICT
+                                                    ? search->own.users
+                                                    : capacity_search_get_limit(search))};
+    return true;
+}
+
+bool tradeoffs_is_failure(const struct tradeoffs_column *column,
+                          const struct experiment_result *result)
+{
+    if (column->kind != TRADEOFFS_METRIC)
+        return column->kind == TRADEOFFS_VERDICT &&
+               result->capacity.own.outcome != CAPACITY_KEEPS_UP;
+    return experiment_result_is_still_down(result, column->measure.probe) ||
+           experiment_result_meets_condition(result, column->measure.red);
+}
+
+enum capacity_cause tradeoffs_get_cause(const struct tradeoffs_column *column,
+                                        const struct experiment_result *result)
+{
+    if (column->kind == TRADEOFFS_VERDICT && tradeoffs_is_failure(column, result))
+        return result->capacity.own.cause;
+    if (column->kind == TRADEOFFS_CAPACITY && capacity_search_has_limit(&result->capacity))
+        return result->capacity.failed.cause;
+    return CAPACITY_CAUSES;
 }
 
 bool tradeoffs_verify_run(const struct tradeoffs *table, struct tradeoffs_cell cell,
@@ -72,17 +116,15 @@ bool tradeoffs_verify_run(const struct tradeoffs *table, struct tradeoffs_cell c
 }
 
 /* Also appends the value for the error message. Returns false if the cell has no figure. */
-static bool read_claimed_value(const struct experiment *experiment, struct tradeoffs_cell cell,
+static bool read_claimed_value(const struct tradeoffs_column *column,
                                const struct experiment_result *result, struct value *value,
                                struct text *found)
 {
-    const struct experiment_measure *measure = &experiment->tradeoffs->columns[cell.column].measure;
-    *value = result->figures[measure->probe];
-    if (!experiment_result_has_figure(result, measure)) {
+    if (!tradeoffs_get_value(column, result, value)) {
         text_add(found, "-");
         return false;
     }
-    if (experiment_result_is_still_down(result, measure->probe)) {
+    if (experiment_result_is_still_down(result, column->measure.probe)) {
         value->number = ENDLESS_DOWNTIME_NS;
         text_add(found, "down");
     } else {
@@ -91,21 +133,36 @@ static bool read_claimed_value(const struct experiment *experiment, struct trade
     return true;
 }
 
-bool tradeoffs_verify_claim(const struct experiment *experiment,
-                            const struct tradeoffs_claim *claim,
+static bool verify_outcome_claim(const struct tradeoffs_column *column,
+                                 const struct tradeoffs_claim *claim,
+                                 const struct experiment_result *result, struct error *error)
+{
+    bool fails = tradeoffs_is_failure(column, result);
+    enum capacity_cause cause = tradeoffs_get_cause(column, result);
+    if (claim->compared != TRADEOFFS_BY_CAUSE)
+        return fails == (claim->compared == TRADEOFFS_FAILS) ||
+               error_set(error, ERROR_EXPLORE_EXPECT, 0, claim->text, fails ? "fails" : "passes");
+    return cause == claim->cause ||
+           error_set(error, ERROR_EXPLORE_EXPECT, 0, claim->text,
+                     cause == CAPACITY_CAUSES ? "-" : capacity_get_cause_name(cause));
+}
+
+bool tradeoffs_verify_claim(const struct tradeoffs *table, const struct tradeoffs_claim *claim,
                             const struct experiment_result *left,
                             const struct experiment_result *right, struct error *error)
 {
-    const struct tradeoffs_column *columns = experiment->tradeoffs->columns;
+    const struct tradeoffs_column *columns = table->columns;
+    if (claim->compared >= TRADEOFFS_PASSES)
+        return verify_outcome_claim(&columns[claim->left.column], claim, left, error);
     struct condition condition = {.within = claim->tolerance, .within_percent = true};
     struct value value, other = {.number = ENDLESS_DOWNTIME_NS};
     char words[sizeof error->arguments[0]] = "";
     struct text found = TEXT(words);
     condition.operator= claim->comparison;
-    bool is_known = read_claimed_value(experiment, claim->left, left, &value, &found);
+    bool is_known = read_claimed_value(&columns[claim->left.column], left, &value, &found);
     if (claim->compared == TRADEOFFS_WITH_CELL) {
         text_add(&found, ", ");
-        is_known &= read_claimed_value(experiment, claim->right, right, &other, &found);
+        is_known &= read_claimed_value(&columns[claim->right.column], right, &other, &found);
         if (is_known && unit_family((enum unit)value.unit) != unit_family((enum unit)other.unit))
             return error_set(error, ERROR_UNLIKE_UNITS, 0, columns[claim->left.column].name,
                              columns[claim->right.column].name);

@@ -5,15 +5,17 @@
 #ifndef LAB_COURSE_EXPERIMENT_TRADEOFFS_H
 #define LAB_COURSE_EXPERIMENT_TRADEOFFS_H
 
+#include "lab/course/experiment/questions.h"
 #include "lab/course/experiment/run.h"
 
-#define TRADEOFFS_OPTIONS   5
-#define TRADEOFFS_COLUMNS   4
-#define TRADEOFFS_CELLS     (TRADEOFFS_OPTIONS * TRADEOFFS_COLUMNS)
-#define TRADEOFFS_SENTENCES 3
-#define TRADEOFFS_NOTES     8 /* Of one column. */
-#define TRADEOFFS_CLAIMS    48
-#define TRADEOFFS_CAVEATS   6
+#define TRADEOFFS_OPTIONS         5
+#define TRADEOFFS_COLUMNS         5
+#define TRADEOFFS_CELLS           (TRADEOFFS_OPTIONS * TRADEOFFS_COLUMNS)
+#define TRADEOFFS_SENTENCES       8
+#define TRADEOFFS_RECOMMENDATIONS 12
+#define TRADEOFFS_NOTES           8 /* Of one column. */
+#define TRADEOFFS_CLAIMS          48
+#define TRADEOFFS_CAVEATS         8
 
 struct tradeoffs_cell {
     int option, column;
@@ -22,6 +24,7 @@ struct tradeoffs_cell {
 struct tradeoffs_option {
     const char *name;
     struct words label, suits;
+    const char *settings; /* What to write in the real programs, as whole lines. May be NULL. */
     struct experiment_plan plan;
     uint32_t controls; /* Those that its line sets. */
     int tab;           /* The last of them, or EXPERIMENT_NONE. */
@@ -30,45 +33,69 @@ struct tradeoffs_option {
 
 struct tradeoffs_column {
     const char *name;
+    /* The last two show the same search: whether its own load passes, and its limit. */
+    enum { TRADEOFFS_METRIC, TRADEOFFS_VERDICT, TRADEOFFS_CAPACITY } kind;
     struct experiment_measure measure;
+    int good; /* The condition under which a cell is marked as good, or EXPERIMENT_NONE. */
     bool is_higher_better;
+    bool is_unranked; /* Every figure is a cost, so even the best one is not marked as good. */
     struct experiment_plan plan; /* Only its faults and the values of `controls` count. */
     uint32_t controls;
     int tab; /* The setting on which Explore opens a cell, or EXPERIMENT_NONE for the option's. */
     struct tradeoffs_note {
         struct experiment_guard guard;
         struct words text;
+        bool replaces_figure;
+        bool is_exact; /* A setting decides this limit, so it is not rounded. */
     } notes[TRADEOFFS_NOTES];
     int note_count;
     uint32_t line;
 };
 
-/* A `tradeoffs expect` line. */
+/* A `tradeoffs expect` line, or the `if=` of a sentence. */
 struct tradeoffs_claim {
     const char *text;
     struct tradeoffs_cell left, right;
-    enum { TRADEOFFS_WITH_CELL, TRADEOFFS_WITH_NUMBER, TRADEOFFS_WITH_DOWN } compared;
+    enum {
+        TRADEOFFS_WITH_CELL,
+        TRADEOFFS_WITH_NUMBER,
+        TRADEOFFS_WITH_DOWN,
+        TRADEOFFS_PASSES,
+        TRADEOFFS_FAILS,
+        TRADEOFFS_BY_CAUSE
+    } compared;
+    enum capacity_cause cause;
     uint16_t comparison; /* enum condition_operator */
     const char *number;  /* It stays text, because only a run knows the metric's unit. */
     int64_t tolerance;   /* Of `~=`, in UNIT_PERCENT. */
     uint32_t line;
 };
 
+struct tradeoffs_sentence {
+    struct words text; /* With {OPTION:COLUMN} placeholders. */
+    struct tradeoffs_claim conditions[EXPERIMENT_GUARD_TERMS];
+    int condition_count;
+};
+
 struct tradeoffs {
-    struct words question, conditions;
-    struct experiment_plan base; /* The settings of all cells. */
+    struct words question;
+    struct words conditions, warning; /* Either may be NULL. */
+    bool is_cumulative;               /* Each option includes those above it. */
+    struct experiment_plan base;      /* The settings of all cells. */
     struct tradeoffs_option options[TRADEOFFS_OPTIONS];
     struct tradeoffs_column columns[TRADEOFFS_COLUMNS];
-    struct words answer[TRADEOFFS_SENTENCES]; /* With {OPTION:COLUMN} placeholders. */
+    /* The first recommendation that holds is shown, and then every answer that holds. */
+    struct tradeoffs_sentence recommendations[TRADEOFFS_RECOMMENDATIONS];
+    struct tradeoffs_sentence answer[TRADEOFFS_SENTENCES];
     struct tradeoffs_claim claims[TRADEOFFS_CLAIMS];
     struct words caveats[TRADEOFFS_CAVEATS];
-    int option_count, column_count, sentence_count, claim_count, caveat_count;
+    int option_count, column_count, recommendation_count, sentence_count, claim_count, caveat_count;
     int selected_option; /* Where the cursor starts. */
     uint32_t line;
 };
 
-/* Opens the experiment with a lesson's table, which the caller frees. Returns NULL if there is no
- * table, or a mistake that experiment_open_lesson() reports. */
+/* Opens the experiment that has a lesson's table in `tradeoffs`, which the caller frees. Returns
+ * NULL if there is no table, or a mistake that experiment_open_lesson() reports. */
 struct experiment *tradeoffs_open_lesson_experiment(const struct lesson *lesson,
                                                     enum language language);
 
@@ -81,15 +108,27 @@ bool tradeoffs_parse_cell(const struct tradeoffs *table, const char *name,
 
 struct experiment_plan tradeoffs_make_plan(const struct tradeoffs *table,
                                            struct tradeoffs_cell cell);
+/* Returns the run that Explore plays for the cell, which for a capacity is that of its own load. */
+struct experiment_plan tradeoffs_make_watched_plan(const struct tradeoffs *table,
+                                                   struct tradeoffs_cell cell);
 /* Returns the setting whose rows Explore shows with the cell's run. */
 int tradeoffs_get_tab(const struct experiment *experiment, struct tradeoffs_cell cell);
+
+/* Returns false if the cell has no figure. That of a verdict is the number of users. */
+bool tradeoffs_get_value(const struct tradeoffs_column *column,
+                         const struct experiment_result *result, struct value *value);
+bool tradeoffs_is_failure(const struct tradeoffs_column *column,
+                          const struct experiment_result *result);
+/* Returns what limits a verdict or a capacity, or CAPACITY_CAUSES if the cell names nothing. */
+enum capacity_cause tradeoffs_get_cause(const struct tradeoffs_column *column,
+                                        const struct experiment_result *result);
 
 /* Returns false, with the reason and its line, if the cell's run failed or skipped a fault. */
 bool tradeoffs_verify_run(const struct tradeoffs *table, struct tradeoffs_cell cell,
                           const struct experiment_result *result, struct error *error);
-/* `left` and `right` are the results of the claim's cells. Returns false with the reason. */
-bool tradeoffs_verify_claim(const struct experiment *experiment,
-                            const struct tradeoffs_claim *claim,
+/* `left` and `right` are the results of the claim's cells. Returns false with the reason, which is
+ * ERROR_EXPLORE_EXPECT unless the claim itself is a mistake. */
+bool tradeoffs_verify_claim(const struct tradeoffs *table, const struct tradeoffs_claim *claim,
                             const struct experiment_result *left,
                             const struct experiment_result *right, struct error *error);
 

@@ -1,18 +1,20 @@
 /* The screen of `outage explore` and of `#explore=` links. */
 #include "lab/screens/explore/screen.h"
 
+#include "lab/app/explore/arguments.h"
 #include "lab/app/explore/stepper/stepper.h"
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/input/keys.h"
 #include "lab/app/input/list_return.h"
 #include "lab/app/open/open.h"
 #include "lab/app/view/page.h"
+#include "lab/base/files/alloc.h"
 #include "lab/base/paths/places.h"
 #include "lab/base/words/printable.h"
 #include "lab/course/experiment/check.h"
 #include "lab/course/experiment/warnings.h"
 
-#define MAX_LINK_WORDS (EXPERIMENT_CONTROLS + EXPERIMENT_FAULTS + 3)
+#define MAX_LINK_WORDS (EXPERIMENT_CONTROLS + EXPERIMENT_FAULTS + SCRIPT_FIELDS_MAX + 4)
 
 /* --- The sandbox ------------------------------------------------------------------------------ */
 
@@ -37,22 +39,47 @@ static void open_script_in_sandbox(struct model *model, const char *path, const 
 
 /* --- Opening ---------------------------------------------------------------------------------- */
 
+/* Returns the file's experiment or the included one that the request names, or NULL. */
+static struct experiment *apply_request(struct experiment *root,
+                                        const struct explore_request *request,
+                                        struct explore_position *position, enum language language,
+                                        struct text *why)
+{
+    struct error error = {0};
+    int count = request->word_count;
+    int question = request->question && request->question[0]
+                       ? questions_parse_name(root, request->question, &error)
+                       : questions_find_default(root);
+    if (error.id) {
+        error_add(why, &error, language);
+        return NULL;
+    }
+    const char **rest = (const char **)xcalloc((size_t)count + 1, sizeof *rest);
+    struct experiment *experiment = explore_apply_question_arguments(
+        request->question && root->question_count ? questions_select(root, question) : root,
+        request->words, &count, rest, language, why);
+    if (experiment &&
+        !explore_parse_position(position, experiment, rest, count, request->compared, &error)) {
+        error_add(why, &error, language);
+        experiment = NULL;
+    }
+    free((void *)rest);
+    return experiment;
+}
+
 struct experiment *explore_load_experiment(const struct explore_request *request,
                                            const struct experiment_tour **tour,
                                            struct explore_position *position,
                                            enum language language, struct text *why)
 {
-    struct error error;
-    struct experiment *experiment =
+    struct experiment *root =
         experiment_open_by_name_or_path(request->name, request->is_trusted, tour, language, why);
-    if (!experiment)
-        return NULL;
-    if (!explore_parse_position(position, experiment, request->words, request->word_count,
-                                request->compared, &error))
-        error_add(why, &error, language);
-    else if (experiment->is_built_in || experiment_check_builds(experiment, language, why))
+    struct experiment *experiment =
+        root ? apply_request(root, request, position, language, why) : NULL;
+    if (experiment &&
+        (experiment->is_built_in || experiment_check_builds(experiment, language, why)))
         return experiment;
-    experiment_free(experiment);
+    experiment_free(root);
     return NULL;
 }
 
@@ -112,7 +139,8 @@ bool explore_open_from_address(struct model *model, const struct address *addres
                                   .word_count = count ? count - 1 : 0,
                                   .compared = address->compare[0] ? address->compare : NULL});
     if (opened && strcmp(address->step, TRADEOFFS_STEP) == 0)
-        tradeoffs_open(model);
+        tradeoffs_open_question(model,
+                                questions_find_selected(explore_get_state(model)->experiment));
     return opened;
 }
 
@@ -139,7 +167,7 @@ static void draw_experiment(const struct model *model, struct canvas *canvas)
         {tr(model->language, "Trade-offs", "트레이드오프"), is_table ? NULL : "]"}};
     struct page_header header = {.title = experiment ? experiment->title.in[model->language] : NULL,
                                  .right = tr(model->language, UI_YOU("Explore"), UI_YOU("실험"))};
-    if (experiment && experiment->tradeoffs)
+    if (experiment && questions_count(experiment))
         header = (struct page_header){.title = header.title,
                                       .tabs = tabs,
                                       .tab_count = 2,

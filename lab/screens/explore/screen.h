@@ -7,9 +7,11 @@
 struct explore_request {
     const char *name;         /* Of an experiment, a lesson or a file. */
     bool is_trusted;          /* It comes from the command line, so it may be a path. */
-    const char *const *words; /* `SETTING=VALUE` and `KEY@TIME` */
+    const char *const *words; /* `SETTING=VALUE`, `KEY@TIME`, `FIELD=VALUE` and `question=NAME` */
     int word_count;
     const char *compared; /* The setting to select, or NULL. */
+    const char *question; /* It is selected before the words are read; "" is the default one. May be
+                             NULL. */
 };
 
 extern const struct screen experiment_screen; /* Its `open` takes the index of a built-in one. */

@@ -122,7 +122,7 @@ static void open_result(struct model *model)
     if (row->kind == FOUND_ANSWER) {
         home_open_experiment(model, row->experiment);
         if (explore_is_shown(model))
-            tradeoffs_open(model);
+            tradeoffs_open_question(model, row->question);
         return;
     }
     if (row->kind == FOUND_EXPERIMENT) {

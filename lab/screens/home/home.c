@@ -120,10 +120,12 @@ static void take_experiment_card(struct card *card, const struct experiment *exp
 {
     card->title = experiment->title.in[language];
     card->leads_with_picture = card->has_short_text = true;
-    if (experiment->tradeoffs)
-        text_add(&TEXT(card->teaser), experiment->tradeoffs->question.in[language]);
-    else
-        text_add(&TEXT(card->teaser),
+    struct text teaser = TEXT(card->teaser);
+    for (int i = 0; i < questions_count(experiment); i++)
+        text_printf(&teaser, "%s%s", i ? " " : "",
+                    questions_get_table(experiment, i)->question.in[language]);
+    if (!teaser.used)
+        text_add(&teaser,
                  tr(language, "Change a setting or cause a fault, and compare the results.",
                     "설정을 바꾸거나 장애를 일으키고, 결과를 비교해 보세요."));
     card->buttons[0] = (struct ui_button){"Enter", tr(language, "Open the experiment", "실험 열기"),

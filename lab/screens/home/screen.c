@@ -101,13 +101,13 @@ static void continue_opening_tour(struct model *model)
 static bool has_selected_tradeoffs(const struct model *model)
 {
     const struct experiment *experiment = home_get_selected_experiment(model);
-    return experiment && experiment->tradeoffs;
+    return experiment && experiment->question_count;
 }
 
 static void open_selected_tradeoffs(struct model *model)
 {
     home_open_experiment(model, home_of(model)->cursor - HOME_FIRST_EXPERIMENT);
-    tradeoffs_open(model);
+    tradeoffs_open_question(model, 0);
 }
 
 static void open_selected(struct model *model)

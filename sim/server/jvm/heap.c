@@ -82,6 +82,8 @@ void heap_add_garbage(struct world *world, uint32_t id, uint64_t bytes)
 void heap_touch_steady_state(struct world *world, uint32_t id)
 {
     struct heap *heap = heap_of(world, id);
+    if (collector_of(world, id) != GC_NONE && !heap_stands(heap))
+        gc_done(world, id, heap);
     heap->touched =
         max_u64(heap->touched,
                 gc_steady_state_bytes(collector_of(world, id),

@@ -78,7 +78,8 @@ void heap_worked(struct world *world, uint32_t server, uint32_t bytes);
 /* Allocates bytes that replace as many live ones, so only the garbage grows. */
 void heap_add_garbage(struct world *world, uint32_t server, uint64_t bytes);
 
-/* Makes as much of the heap resident as a long run with the current live data would. */
+/* Leaves the heap as a long run with the current live data would: all of that data is old, and as
+ * much is resident as the collector needs for it. */
 void heap_touch_steady_state(struct world *world, uint32_t server);
 
 /* Do its threads stand still, for a collection or for good after an OutOfMemoryError? */

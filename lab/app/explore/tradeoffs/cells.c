@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "lab/session/snapshot/metric_name.h"
+
 /* A smaller difference is chance, and would name a winner that another seed does not. */
 #define TIE_PERCENT 2
 
@@ -17,6 +19,78 @@ void tradeoffs_request_rows(struct explore *explore)
     explore_rows_queue_simulations(&explore->rows, explore->experiment, plans, count);
 }
 
+/* --- One cell --------------------------------------------------------------------------------- */
+
+const char *tradeoffs_get_outcome_label(enum capacity_outcome outcome, enum language language)
+{
+    static const struct words labels[CAPACITY_OUTCOMES] = {
+        [CAPACITY_KEEPS_UP] = {{"keeps up", "감당함"}},
+        [CAPACITY_CANNOT_CONNECT] = {{"users cannot connect", "일부 접속 불가"}},
+        [CAPACITY_OUT_OF_MEMORY] = {{"out of memory", "메모리 부족"}},
+        [CAPACITY_PILES_UP] = {{"messages pile up", "메시지가 밀림"}},
+        [CAPACITY_TOO_SLOW] = {{"messages are slow", "메시지가 느림"}},
+        [CAPACITY_NO_HEADROOM] = {{"no spare capacity", "여유 없음"}}};
+    return labels[outcome].in[language];
+}
+
+const char *tradeoffs_get_cause_label(enum capacity_cause cause, enum language language)
+{
+    static const struct words labels[CAPACITY_CAUSES + 1] = {
+        [CAPACITY_CONNECTIONS] = {{"connections", "연결 수"}},
+        [CAPACITY_HEAP] = {{"heap", "힙"}},
+        [CAPACITY_RAM] = {{"RAM", "RAM"}},
+        [CAPACITY_THREADS] = {{"threads", "스레드"}},
+        [CAPACITY_POOL] = {{"DB pool", "DB 풀"}},
+        [CAPACITY_CPU] = {{"CPU", "CPU"}},
+        [CAPACITY_CAUSES] = {{"measuring", "측정 중"}}};
+    return labels[cause].in[language];
+}
+
+/* While a search goes on, its cell shows the most users that have passed. */
+static void describe_capacity(struct tradeoffs_figure *figure,
+                              const struct tradeoffs_column *column,
+                              const struct experiment_result *result, enum language language)
+{
+    const struct capacity_search *search = &result->capacity;
+    bool has_limit = capacity_search_has_limit(search);
+    if (!search->passed && !has_limit)
+        return;
+    text_printf(&TEXT(figure->text), "%s%s", GROUPED(capacity_search_get_limit(search)),
+                has_limit ? "" : "+");
+    if (has_limit || !search->is_done)
+        figure->note = tradeoffs_get_cause_label(tradeoffs_get_cause(column, result), language);
+}
+
+static void describe_metric(struct tradeoffs_figure *figure, const struct tradeoffs_column *column,
+                            const struct tradeoffs_report *report)
+{
+    const struct experiment_result *result = &figure->row->result;
+    const struct value *value = &result->figures[column->measure.probe];
+    struct text text = TEXT_CLEARED(figure->text);
+    bool is_rounded = column->measure.is_limit && result->ended_early_ns &&
+                      experiment_result_has_figure(result, &column->measure) &&
+                      value->unit == UNIT_COUNT && value->number > 0;
+    for (int i = 0; i < column->note_count && !figure->note && !text.used; i++) {
+        const struct tradeoffs_note *note = &column->notes[i];
+        if (!experiment_result_meets_guard(result, &note->guard))
+            continue;
+        is_rounded &= !note->is_exact;
+        if (note->replaces_figure)
+            text_add(&text, note->text.in[report->language]);
+        else
+            figure->note = note->text.in[report->language];
+    }
+    if (text.used)
+        return;
+    if (experiment_result_is_still_down(result, column->measure.probe))
+        text_add(&text, tr(report->language, "down", "다운"));
+    else if (is_rounded)
+        text_add_grouped(&text, capacity_round_down((uint64_t)value->number));
+    else
+        explore_append_measure(&text, report->experiment, figure->row, &column->measure,
+                               report->language);
+}
+
 static void describe_tradeoffs_cell(struct tradeoffs_report *report,
                                     const struct explore_rows *rows, struct tradeoffs_cell cell)
 {
@@ -24,40 +98,42 @@ static void describe_tradeoffs_cell(struct tradeoffs_report *report,
     const struct experiment_plan plan = tradeoffs_make_plan(report->table, cell);
     const struct explore_row *row = explore_rows_find(rows, &plan);
     struct tradeoffs_figure *figure = &report->figures[cell.option][cell.column];
-    struct text text = TEXT(figure->text);
     struct error error;
-    if (!row || row->state != EXPLORE_ROW_DONE) {
-        text_add(&text, "...");
+    text_add(&TEXT(figure->text), "...");
+    if (!row)
         return;
-    }
+    if (column->kind == TRADEOFFS_CAPACITY)
+        describe_capacity(figure, column, &row->result, report->language);
+    if (row->state != EXPLORE_ROW_DONE &&
+        (column->kind != TRADEOFFS_VERDICT || !row->result.capacity.trial_count))
+        return;
     figure->row = row;
-    figure->rank = TRADEOFFS_FAILURE;
     if (!tradeoffs_verify_run(report->table, cell, &row->result, &error)) {
-        text_add(&text, tr(report->language, "error", "오류"));
+        text_add(&TEXT(figure->text), tr(report->language, "error", "오류"));
+        figure->rank = TRADEOFFS_FAILURE;
         if (!report->error.id)
             report->error = error;
         return;
     }
-    for (int i = 0; i < column->note_count && !figure->note; i++)
-        if (experiment_result_meets_guard(&row->result, &column->notes[i].guard))
-            figure->note = column->notes[i].text.in[report->language];
-    if (experiment_result_is_still_down(&row->result, column->measure.probe)) {
-        text_add(&text, tr(report->language, "down", "다운"));
-        return;
-    }
-    explore_append_measure(&text, report->experiment, row, &column->measure, report->language);
-    if (!experiment_result_meets_condition(&row->result, column->measure.red))
-        figure->rank = TRADEOFFS_ORDINARY;
+    figure->rank =
+        tradeoffs_is_failure(column, &row->result) ? TRADEOFFS_FAILURE : TRADEOFFS_ORDINARY;
+    if (column->kind == TRADEOFFS_VERDICT)
+        text_add(&TEXT(figure->text),
+                 tradeoffs_get_outcome_label(row->result.capacity.own.outcome, report->language));
+    else if (column->kind == TRADEOFFS_METRIC)
+        describe_metric(figure, column, report);
 }
+
+/* --- Ranks ------------------------------------------------------------------------------------ */
 
 /* A lower score is better. Returns false for a figure that cannot be the best. */
 static bool score_tradeoffs_figure(const struct tradeoffs_figure *figure,
                                    const struct tradeoffs_column *column, double *score)
 {
-    const struct value *value = &figure->row->result.figures[column->measure.probe];
-    *score = column->is_higher_better ? -(double)value->number : (double)value->number;
-    return figure->rank != TRADEOFFS_FAILURE && !unit_is_words((enum unit)value->unit) &&
-           experiment_result_has_figure(&figure->row->result, &column->measure);
+    struct value value;
+    bool has_value = tradeoffs_get_value(column, &figure->row->result, &value);
+    *score = column->is_higher_better ? -(double)value.number : (double)value.number;
+    return has_value && figure->rank != TRADEOFFS_FAILURE && !unit_is_words((enum unit)value.unit);
 }
 
 /* A column is ranked only when it is complete, so that a mark never moves. */
@@ -81,18 +157,64 @@ static void mark_best_figures(struct tradeoffs_report *report, int index)
         /* Figures that are rounded to the same text look equal, so they rank equally. */
         if (score_tradeoffs_figure(figure, column, &score) &&
             (score <= best_score + margin || strcmp(figure->text, best->text) == 0))
-            figure->rank = TRADEOFFS_BEST;
+            figure->is_best = true;
     }
 }
 
-static bool expand_answer_placeholder(void *user, const char *placeholder, struct text *to)
+/* Returns whether no cell of the option has failed or may still fail. */
+static bool has_option_passed(const struct tradeoffs_report *report, int option)
 {
-    const struct tradeoffs_report *report = user;
-    struct tradeoffs_cell cell;
-    if (!tradeoffs_parse_cell(report->table, placeholder, &cell))
-        return false;
-    text_add(to, report->figures[cell.option][cell.column].text);
+    for (int i = 0; i < report->table->column_count; i++) {
+        enum tradeoffs_rank rank = report->figures[option][i].rank;
+        if (rank == TRADEOFFS_FAILURE ||
+            (rank == TRADEOFFS_PENDING && report->table->columns[i].kind != TRADEOFFS_CAPACITY))
+            return false;
+    }
     return true;
+}
+
+/* The least harm is still harm, and a column in which all are equal favors none. */
+static bool is_figure_good(const struct tradeoffs_report *report, struct tradeoffs_cell cell)
+{
+    const struct tradeoffs_column *column = &report->table->columns[cell.column];
+    const struct tradeoffs_figure *figure = &report->figures[cell.option][cell.column];
+    const struct metric_name metric =
+        metric_name_of(report->experiment->probes[column->measure.probe].metric);
+    if (column->kind != TRADEOFFS_METRIC)
+        return column->kind == TRADEOFFS_VERDICT;
+    if (column->good != EXPERIMENT_NONE)
+        return experiment_result_meets_condition(&figure->row->result, column->good);
+    bool is_harm = metric.sense == SENSE_HARM || metric.sense == SENSE_BACKLOG ||
+                   (metric.flags & METRIC_DOWNTIME);
+    if (column->is_unranked || !figure->is_best ||
+        (is_harm && figure->row->result.figures[column->measure.probe].number > 0))
+        return false;
+    for (int i = 0; i < report->table->option_count; i++)
+        if (!report->figures[i][cell.column].is_best)
+            return true;
+    return false;
+}
+
+static void mark_good_figures(struct tradeoffs_report *report, int option)
+{
+    for (int i = 0; has_option_passed(report, option) && i < report->table->column_count; i++)
+        if (is_figure_good(report, (struct tradeoffs_cell){option, i}))
+            report->figures[option][i].rank = TRADEOFFS_GOOD;
+}
+
+/* --- The report ------------------------------------------------------------------------------- */
+
+static void describe_conditions(struct tradeoffs_report *report)
+{
+    const struct script_fields *fields = &report->experiment->fields;
+    const char *conditions = report->table->conditions.in[report->language];
+    struct text text = TEXT(report->conditions);
+    for (int i = 0; i < fields->count; i++) {
+        text_printf(&text, "%s%s: ", i ? " · " : "", fields->items[i].labels[report->language]);
+        script_field_append_value(&text, &fields->items[i], report->language);
+    }
+    if (conditions)
+        text_printf(&text, "%s%s", text.used ? " · " : "", conditions);
 }
 
 void tradeoffs_make_report(struct tradeoffs_report *report, const struct explore *explore,
@@ -107,27 +229,26 @@ void tradeoffs_make_report(struct tradeoffs_report *report, const struct explore
                                     (struct tradeoffs_cell){option, column});
         mark_best_figures(report, column);
     }
-    struct text answer = TEXT(report->answer);
-    if (report->error.id) {
-        experiment_append_error(&answer, explore->experiment, &report->error, language);
-        return;
-    }
-    for (int i = 0; i < table->sentence_count; i++) {
-        text_add(&answer, i ? " " : "");
-        lesson_prose(&answer, table->answer[i].in[language], expand_answer_placeholder, report);
-    }
+    for (int option = 0; option < table->option_count; option++)
+        mark_good_figures(report, option);
+    describe_conditions(report);
+    if (report->error.id)
+        experiment_append_error(&TEXT(report->answer), explore->experiment, &report->error,
+                                language);
+    else
+        tradeoffs_write_answer(report);
 }
 
 void tradeoffs_append_marked_figure(struct text *to, const struct tradeoffs_figure *figure)
 {
     static const char *const marks[] = {[TRADEOFFS_PENDING] = "",
                                         [TRADEOFFS_ORDINARY] = "",
-                                        [TRADEOFFS_BEST] = "✓ ",
+                                        [TRADEOFFS_GOOD] = "✓ ",
                                         [TRADEOFFS_FAILURE] = "× "};
     text_printf(to, "%s%s", marks[figure->rank], figure->text);
 }
 
 const char *tradeoffs_get_legend(enum language language)
 {
-    return tr(language, "✓ best, × failure", "✓ 최선, × 실패");
+    return tr(language, "✓ good, × failure", "✓ 좋음, × 실패");
 }

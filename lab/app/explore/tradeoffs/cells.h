@@ -4,15 +4,16 @@
 
 #include "lab/app/explore/explore.h"
 
-#define TRADEOFFS_FIGURE_BYTES 96
+#define TRADEOFFS_FIGURE_BYTES 128
 
-enum tradeoffs_rank { TRADEOFFS_PENDING, TRADEOFFS_ORDINARY, TRADEOFFS_BEST, TRADEOFFS_FAILURE };
+enum tradeoffs_rank { TRADEOFFS_PENDING, TRADEOFFS_ORDINARY, TRADEOFFS_GOOD, TRADEOFFS_FAILURE };
 
 struct tradeoffs_figure {
     const struct explore_row *row; /* NULL while it is pending. */
     char text[TRADEOFFS_FIGURE_BYTES];
     const char *note; /* May be NULL. */
     enum tradeoffs_rank rank;
+    bool is_best; /* Of its column, which does not make it good. */
 };
 
 /* It points into Explore's rows, so it is valid until other rows are requested. */
@@ -22,6 +23,8 @@ struct tradeoffs_report {
     enum language language;
     struct tradeoffs_figure figures[TRADEOFFS_OPTIONS][TRADEOFFS_COLUMNS];
     char answer[2 * EXPLORE_TEXT_BYTES]; /* After an error, it is that error instead. */
+    size_t advice_bytes;                 /* Its first sentence, if that is a recommendation. */
+    char conditions[EXPLORE_TEXT_BYTES]; /* The fields and the `conditions` line. */
     struct error error; /* Of the first cell that failed; `id` is NULL otherwise. */
 };
 
@@ -34,6 +37,18 @@ void tradeoffs_make_report(struct tradeoffs_report *report, const struct explore
 /* Appends the figure after the sign that shows its rank without color. */
 void tradeoffs_append_marked_figure(struct text *to, const struct tradeoffs_figure *figure);
 const char *tradeoffs_get_legend(enum language language);
+const char *tradeoffs_get_outcome_label(enum capacity_outcome outcome, enum language language);
+/* CAPACITY_CAUSES gives the label of a search that is still running. */
+const char *tradeoffs_get_cause_label(enum capacity_cause cause, enum language language);
+
+/* --- The sentences (answer.c) ----------------------------------------------------------------- */
+
+/* Writes `answer` and `advice_bytes` from the figures that are known so far. */
+void tradeoffs_write_answer(struct tradeoffs_report *report);
+const char *tradeoffs_get_warning_label(enum language language); /* "Watch out:" */
+/* These are the headings above the options' labels, and above their `suits` lines. */
+const char *tradeoffs_get_option_heading(const struct tradeoffs *table, enum language language);
+const char *tradeoffs_get_suits_heading(const struct tradeoffs *table, enum language language);
 
 /* --- Text and Markdown (export.c) ------------------------------------------------------------- */
 
@@ -43,5 +58,9 @@ void tradeoffs_append_markdown(struct text *to, const struct tradeoffs_report *r
 
 /* Appends the `caveat` lines as a Markdown list, or nothing. */
 void tradeoffs_append_caveats(struct text *to, const struct tradeoffs_report *report);
+/* Appends the lines that give the real programs this option, or nothing. */
+void tradeoffs_append_settings(struct text *to, const struct tradeoffs_report *report, int option);
+/* Appends the option's settings under its label, and then the conditions and the caveats. */
+void tradeoffs_append_notes(struct text *to, const struct tradeoffs_report *report, int option);
 
 #endif

@@ -3,7 +3,11 @@
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/view/page.h"
 
-#define CONTENT_ROWS 96 /* The longest texts of a file fit, even on a phone. */
+#define CONTENT_ROWS 160 /* The longest texts of a file fit, even on a phone. */
+
+/* A recommendation arrives in parts, so it gets these rows in advance and the table stays put. */
+#define ANSWER_ROWS       3
+#define LARGE_ANSWER_ROWS 2
 
 /* --- Figures ---------------------------------------------------------------------------------- */
 
@@ -15,15 +19,15 @@ int tradeoffs_measure_figure(const struct tradeoffs_figure *figure)
 }
 
 void tradeoffs_draw_figure(const struct tradeoffs_drawing *drawing, struct tradeoffs_cell cell,
-                           int row, int end)
+                           int row, int end, bool shows_cursor)
 {
     static const enum style styles[] = {[TRADEOFFS_PENDING] = STYLE_MUTED,
                                         [TRADEOFFS_ORDINARY] = STYLE_TEXT,
-                                        [TRADEOFFS_BEST] = STYLE_GOOD,
+                                        [TRADEOFFS_GOOD] = STYLE_GOOD,
                                         [TRADEOFFS_FAILURE] = STYLE_BAD};
     const struct tradeoffs_figure *figure = &drawing->report.figures[cell.option][cell.column];
     const struct tradeoffs_view *view = drawing->view;
-    bool is_selected = view->has_cursor && view->cursor.option == cell.option &&
+    bool is_selected = shows_cursor && view->has_cursor && view->cursor.option == cell.option &&
                        view->cursor.column == cell.column;
     char text[EXPLORE_LABEL_BYTES] = "";
     tradeoffs_append_marked_figure(&TEXT(text), figure);
@@ -52,39 +56,73 @@ static int draw_tradeoffs_paragraph(struct canvas *canvas, int row, enum style s
                               style, text);
 }
 
-/* Returns the number of rows. */
-static int draw_tradeoffs_content(struct tradeoffs_drawing *drawing, int visible_rows)
+static int draw_question_and_answer(const struct tradeoffs_drawing *drawing)
 {
     const struct tradeoffs_report *report = &drawing->report;
     struct canvas *canvas = drawing->canvas;
-    int row = draw_tradeoffs_paragraph(canvas, 0, STYLE_STRONG,
-                                       report->table->question.in[report->language]);
-    row = draw_tradeoffs_paragraph(canvas, row, report->error.id ? STYLE_BAD : STYLE_TEXT,
-                                   report->answer);
-    row = draw_tradeoffs_paragraph(canvas, row + 1, STYLE_MUTED,
-                                   report->table->conditions.in[report->language]);
-    drawing->top = row + canvas->large;
-    drawing->room = visible_rows - drawing->top;
+    bool recommends = report->table->recommendation_count > 0;
+    char answer[sizeof report->answer + 8] = "";
+    text_printf(&TEXT(answer), UI_STRONG("%.*s") "%s", (int)report->advice_bytes, report->answer,
+                report->answer + report->advice_bytes);
+    int top = draw_tradeoffs_paragraph(canvas, 0, recommends ? STYLE_TEXT : STYLE_STRONG,
+                                       report->table->question.in[report->language]) +
+              (recommends && canvas->large && !drawing->is_tight);
+    int end =
+        draw_tradeoffs_paragraph(canvas, top, report->error.id ? STYLE_BAD : STYLE_TEXT, answer);
+    return recommends ? ui_max(end, top + (canvas->large ? LARGE_ANSWER_ROWS : ANSWER_ROWS)) : end;
+}
+
+/* Returns the number of rows. */
+static int draw_tradeoffs_content(struct tradeoffs_drawing *drawing)
+{
+    const struct tradeoffs_report *report = &drawing->report;
+    const char *conditions = report->table->conditions.in[report->language];
+    struct canvas *canvas = drawing->canvas;
+    bool has_fields = report->experiment->fields.count > 0;
+    int row = draw_question_and_answer(drawing) + (!drawing->is_tight || !has_fields);
+    if (has_fields)
+        row = tradeoffs_draw_fields(drawing, row) + (!drawing->is_tight || !conditions);
+    if (conditions)
+        row = draw_tradeoffs_paragraph(canvas, row, STYLE_MUTED, conditions);
+    drawing->top = row + (canvas->large && !drawing->is_tight);
     int end = canvas->phone ? 0 : tradeoffs_draw_grid(drawing);
     return ui_min(end ? end : tradeoffs_draw_list(drawing), canvas->rows);
+}
+
+/* Returns their number. The first is the main button. */
+static int list_tradeoffs_buttons(const struct model *model, struct ui_button buttons[4])
+{
+    const struct explore *explore = explore_get_state(model);
+    const enum language language = model->language;
+    int count = 1;
+    if (tradeoffs_is_editing(model)) {
+        buttons[0] = (struct ui_button){"Enter", tr(language, "Done", "완료"), .primary = true};
+        buttons[count++] =
+            (struct ui_button){"R", .label = tr(language, "Reset the numbers", "기본값으로")};
+        return count;
+    }
+    buttons[0] = (struct ui_button){"Enter", tradeoffs_get_main_button_label(explore, language),
+                                    .primary = true};
+    if (explore->host->go_next && explore->tradeoffs.has_cursor)
+        buttons[count++] =
+            (struct ui_button){"]", .label = explore->host->next_label->in[language]};
+    if (tradeoffs_has_fields(model))
+        buttons[count++] =
+            (struct ui_button){"e", .label = tr(language, "Use my numbers", "내 수치 입력")};
+    buttons[count++] =
+        (struct ui_button){"i", .label = tr(language, "Settings and notes", "설정과 참고 사항")};
+    return count;
 }
 
 static void draw_tradeoffs_buttons(const struct model *model, struct canvas *canvas,
                                    struct rect line)
 {
-    const struct explore *explore = explore_get_state(model);
-    struct ui_button buttons[3] = {
-        {"Enter", tradeoffs_get_main_button_label(explore, model->language), .primary = true}};
-    int count = 1;
-    if (canvas->phone) {
+    struct ui_button buttons[4];
+    int count = list_tradeoffs_buttons(model, buttons);
+    if (canvas->phone && !tradeoffs_is_editing(model)) {
         buttons[0].columns = line.columns - TAP_COLUMNS - 1;
-        buttons[count++] = (struct ui_button){"M", "···", .columns = TAP_COLUMNS};
-    } else {
-        if (explore->host->go_next && explore->tradeoffs.has_cursor)
-            buttons[count++] =
-                (struct ui_button){"]", .label = explore->host->next_label->in[model->language]};
-        buttons[count++] = (struct ui_button){
-            "Y", .label = tr(model->language, "Copy as Markdown", "Markdown으로 복사")};
+        buttons[1] = (struct ui_button){"M", "···", .columns = TAP_COLUMNS};
+        count = 2;
     }
     for (int i = 0, column = line.column; i < count; i++) {
         buttons[i].padded = canvas->large || canvas->phone;
@@ -93,29 +131,66 @@ static void draw_tradeoffs_buttons(const struct model *model, struct canvas *can
     }
 }
 
+/* Draws into a new canvas, which the caller releases. Returns its rows, or 0 without a canvas. */
+static int draw_into_part(struct tradeoffs_drawing *drawing, const struct canvas *canvas,
+                          int columns)
+{
+    return ui_part_begin(drawing->canvas, canvas, (struct rect){0, 0, CONTENT_ROWS, columns})
+               ? draw_tradeoffs_content(drawing)
+               : 0;
+}
+
 void tradeoffs_draw(const struct model *model, struct canvas *canvas, struct rect body)
 {
     const struct explore *explore = explore_get_state(model);
+    const char *warning = explore->experiment->tradeoffs->warning.in[model->language];
+    char styled[EXPLORE_TEXT_BYTES] = "";
     struct canvas content;
-    struct tradeoffs_drawing drawing = {.view = &explore->tradeoffs, .canvas = &content};
+    struct tradeoffs_drawing drawing = {.view = &explore->tradeoffs,
+                                        .canvas = &content,
+                                        .typed =
+                                            tradeoffs_is_editing(model) ? model->field.text : NULL};
     struct rect buttons = {body.row + body.rows - 2 - canvas->large, body.column, 1, body.columns};
-    body.rows = buttons.row - 1 - body.row;
-    if (!ui_part_begin(&content, canvas, (struct rect){0, 0, CONTENT_ROWS, body.columns}))
-        return;
+    if (warning)
+        text_printf(&TEXT(styled), UI_WARN_BOLD("%s") " %s",
+                    tradeoffs_get_warning_label(model->language), warning);
+    /* The warning stays outside the part that scrolls. */
+    int warning_rows = warning ? ui_paragraph_rows(body.columns, styled) : 0;
+    int warning_gap = warning != NULL;
+    body.rows = buttons.row - 1 - body.row - warning_rows - warning_gap;
     tradeoffs_make_report(&drawing.report, explore, model->language);
-    int rows = draw_tradeoffs_content(&drawing, body.rows);
-    /* A small terminal gives up the blank rows around the buttons before it scrolls. */
+    int rows = draw_into_part(&drawing, canvas, body.columns);
+    if (!rows)
+        return;
+    /* A small terminal gives up the blank rows around the buttons, and then those in the text. */
     if (rows > body.rows && !canvas->large && !canvas->phone) {
         buttons.row++;
-        body.rows += 2;
+        body.rows += 1 + (rows > body.rows + 1);
+    }
+    if (rows > body.rows) {
+        canvas_release(&content);
+        drawing.is_tight = true;
+        rows = draw_into_part(&drawing, canvas, body.columns);
+    }
+    if (rows == body.rows + warning_gap) {
+        body.rows += warning_gap;
+        warning_gap = 0;
     }
     int hidden = ui_max(0, rows - body.rows), first = ui_min((int)model->scroll, hidden);
     if (explore->tradeoffs.follows_cursor)
         first = ui_max(first, ui_min(drawing.cursor_end - body.rows, hidden));
     page_window(canvas, body, &content, first);
+    if (drawing.typed && content.cursor_row >= first && content.cursor_row < first + body.rows) {
+        canvas->cursor_row = body.row + content.cursor_row - first;
+        canvas->cursor_column = body.column + content.cursor_column;
+    }
     canvas_release(&content);
     canvas_scrolls(canvas, rows, body.rows);
-    if (hidden && canvas->phone)
+    ui_paragraph(canvas,
+                 (struct rect){body.row + ui_min(rows, body.rows) + warning_gap, body.column,
+                               warning_rows, body.columns},
+                 0, STYLE_TEXT, styled);
+    if (hidden && canvas->phone && !drawing.typed)
         page_scroll_button(canvas, &buttons, first < hidden ? "PgDn" : "Home", first == hidden);
     else
         ui_scrollbar(canvas, body.row, body.column + body.columns, body.rows, first, body.rows,

@@ -6,7 +6,9 @@
 #define HEADING_ROWS     3
 #define MIN_FIGURE_WIDTH 8 /* It keeps most columns in place while their figures arrive. */
 #define MAX_COLUMN_GAP   5
-#define OPEN_OPTION_ROWS 3 /* The label, what it suits, and a blank row. */
+#define OPEN_OPTION_ROWS                                                                           \
+    2 /* The label and what it suits. A blank row follows if there is room.                        \
+       */
 
 struct grid_heading {
     char lines[HEADING_ROWS][EXPLORE_LABEL_BYTES];
@@ -16,6 +18,7 @@ struct grid_heading {
 struct tradeoffs_grid {
     struct grid_heading headings[TRADEOFFS_COLUMNS];
     int starts[TRADEOFFS_COLUMNS], ends[TRADEOFFS_COLUMNS]; /* A start includes the gap. */
+    int cause_widths[TRADEOFFS_COLUMNS]; /* A capacity is followed by its cause. */
     int heading_rows;
     bool is_open; /* Every option has a second row, with what it suits and its notes. */
 };
@@ -44,6 +47,23 @@ static bool wrap_grid_heading(struct grid_heading *heading, const char *words, i
     return true;
 }
 
+/* These columns get the room for any result in advance, because theirs arrive slowly. */
+static int measure_widest_verdict(enum language language)
+{
+    int width = 0;
+    for (enum capacity_outcome outcome = 0; outcome < CAPACITY_OUTCOMES; outcome++)
+        width = ui_max(width, ui_width(tradeoffs_get_outcome_label(outcome, language)));
+    return ui_width("× ") + width;
+}
+
+static int measure_widest_cause(enum language language)
+{
+    int width = 0;
+    for (enum capacity_cause cause = 0; cause <= CAPACITY_CAUSES; cause++)
+        width = ui_max(width, ui_width(tradeoffs_get_cause_label(cause, language)));
+    return ui_width(" ()") + width;
+}
+
 static void fit_grid_column(struct tradeoffs_grid *grid, const struct tradeoffs_report *report,
                             int index, int max_rows)
 {
@@ -51,15 +71,28 @@ static void fit_grid_column(struct tradeoffs_grid *grid, const struct tradeoffs_
     struct grid_heading *heading = &grid->headings[index];
     char label[EXPLORE_LABEL_BYTES];
     int width = MIN_FIGURE_WIDTH;
+    if (column->kind == TRADEOFFS_VERDICT)
+        width = measure_widest_verdict(report->language);
+    if (column->kind == TRADEOFFS_CAPACITY)
+        width += grid->cause_widths[index] = measure_widest_cause(report->language);
     ui_unstyled(label, sizeof label, column->measure.label.in[report->language]);
     while (!wrap_grid_heading(heading, label, width, max_rows))
         width++;
     for (int i = 0; i < report->table->option_count; i++)
         width = ui_max(width, tradeoffs_measure_figure(&report->figures[i][index]));
     for (int i = 0; grid->is_open && i < column->note_count; i++)
-        width = ui_max(width, ui_width(column->notes[i].text.in[report->language]));
+        if (!column->notes[i].replaces_figure)
+            width = ui_max(width, ui_width(column->notes[i].text.in[report->language]));
     heading->width = width;
     grid->heading_rows = ui_max(grid->heading_rows, heading->count);
+}
+
+static bool has_notes_below_figures(const struct tradeoffs_column *column)
+{
+    for (int i = 0; i < column->note_count; i++)
+        if (!column->notes[i].replaces_figure)
+            return true;
+    return false;
 }
 
 /* What an option suits may run on under the figures, up to the first column that has notes. */
@@ -67,7 +100,8 @@ static bool do_suits_fit(const struct tradeoffs_grid *grid, const struct tradeof
 {
     const struct tradeoffs *table = report->table;
     for (int column = 0; column < table->column_count; column++)
-        for (int i = 0; table->columns[column].note_count && i < table->option_count; i++)
+        for (int i = 0; has_notes_below_figures(&table->columns[column]) && i < table->option_count;
+             i++)
             if (1 + ui_width(table->options[i].suits.in[report->language]) + 2 >
                 grid->ends[column] - grid->headings[column].width)
                 return false;
@@ -103,18 +137,41 @@ static void draw_grid_headings(const struct tradeoffs_drawing *drawing,
                                const struct tradeoffs_grid *grid)
 {
     int end = drawing->top + grid->heading_rows;
-    if (grid->is_open)
-        ui_text(
-            drawing->canvas, end - 1, 1, 0, STYLE_MUTED,
-            UI_FIT(grid->starts[0] - 1, tr(drawing->report.language, "Option, and what it suits",
-                                           "선택지와 적합한 경우")));
-    for (int column = 0; column < drawing->report.table->column_count; column++) {
+    const struct tradeoffs *table = drawing->report.table;
+    const enum language language = drawing->report.language;
+    if (grid->is_open || table->is_cumulative)
+        ui_text(drawing->canvas, end - 1, 1, 0, STYLE_MUTED,
+                UI_FIT(grid->starts[0],
+                       table->is_cumulative
+                           ? tradeoffs_get_option_heading(table, language)
+                           : tr(language, "Option, and what it suits", "선택지와 적합한 경우")));
+    for (int column = 0; column < table->column_count; column++) {
         const struct grid_heading *heading = &grid->headings[column];
-        for (int i = 0; i < heading->count; i++)
-            ui_right(drawing->canvas, end - heading->count + i, grid->ends[column], STYLE_MUTED,
-                     heading->lines[i]);
+        for (int i = 0; i < heading->count; i++) {
+            int width = table->columns[column].kind == TRADEOFFS_METRIC
+                            ? ui_width(heading->lines[i])
+                            : heading->width;
+            ui_text(drawing->canvas, end - heading->count + i, grid->ends[column] - width, 0,
+                    STYLE_MUTED, heading->lines[i]);
+        }
     }
     ui_rule(drawing->canvas, end, 0, drawing->canvas->columns);
+}
+
+/* All cells of a search show the same run, so they have no cursor of their own. */
+static void draw_grid_cell(const struct tradeoffs_drawing *drawing,
+                           const struct tradeoffs_grid *grid, struct tradeoffs_cell cell, int row)
+{
+    const struct tradeoffs_column *column = &drawing->report.table->columns[cell.column];
+    const struct tradeoffs_figure *figure = &drawing->report.figures[cell.option][cell.column];
+    int end = grid->ends[cell.column] - grid->cause_widths[cell.column];
+    if (column->kind == TRADEOFFS_VERDICT)
+        end -= grid->headings[cell.column].width - tradeoffs_measure_figure(figure);
+    tradeoffs_draw_figure(drawing, cell, row, end, column->kind == TRADEOFFS_METRIC);
+    if (figure->note && column->kind == TRADEOFFS_CAPACITY)
+        ui_printf(drawing->canvas, row, end + 1, 0, STYLE_MUTED, "(%s)", figure->note);
+    else if (grid->is_open)
+        ui_right(drawing->canvas, row + 1, end, STYLE_MUTED, figure->note);
 }
 
 static void draw_grid_option(struct tradeoffs_drawing *drawing, const struct tradeoffs_grid *grid,
@@ -126,18 +183,16 @@ static void draw_grid_option(struct tradeoffs_drawing *drawing, const struct tra
     bool is_selected = index == drawing->view->cursor.option;
     int rows = 1 + grid->is_open;
     if (is_selected) {
-        ui_slab(canvas, (struct rect){row, 0, rows, canvas->columns}, STYLE_SURFACE, grid->is_open);
+        ui_slab(canvas, (struct rect){row, 0, rows, canvas->columns}, STYLE_SURFACE,
+                grid->is_open && !drawing->is_tight);
         drawing->cursor_end = row + rows;
     }
     ui_text(canvas, row, 1, 0, is_selected || grid->is_open ? STYLE_STRONG : STYLE_TEXT,
             option->label.in[report->language]);
     if (grid->is_open)
         ui_text(canvas, row + 1, 1, 0, STYLE_MUTED, option->suits.in[report->language]);
-    for (int i = 0; i < report->table->column_count; i++) {
-        tradeoffs_draw_figure(drawing, (struct tradeoffs_cell){index, i}, row, grid->ends[i]);
-        if (grid->is_open)
-            ui_right(canvas, row + 1, grid->ends[i], STYLE_MUTED, report->figures[index][i].note);
-    }
+    for (int i = 0; i < report->table->column_count; i++)
+        draw_grid_cell(drawing, grid, (struct tradeoffs_cell){index, i}, row);
     canvas_spot(canvas, row, 0, rows, canvas->columns,
                 (struct spot){SPOT_ITEM, EXPLORE_FIRST_OPTION + index});
     for (int i = 0; i < report->table->column_count; i++)
@@ -155,9 +210,10 @@ static int draw_grid_footer(const struct tradeoffs_drawing *drawing, int row)
     struct canvas *canvas = drawing->canvas;
     char words[EXPLORE_TEXT_BYTES] = "";
     struct text text = TEXT(words);
-    text_printf(&text, UI_MUTED("%s") " %s", tr(report->language, "Suits:", "적합한 경우:"),
+    text_printf(&text, UI_MUTED("%s:") " %s",
+                tradeoffs_get_suits_heading(report->table, report->language),
                 report->table->options[cursor.option].suits.in[report->language]);
-    if (figure->note)
+    if (figure->note && report->table->columns[cursor.column].kind == TRADEOFFS_METRIC)
         text_printf(&text, "\n" UI_MUTED("%s:") " %s (%s)",
                     report->table->columns[cursor.column].measure.label.in[report->language],
                     figure->text, figure->note);
@@ -173,13 +229,15 @@ int tradeoffs_draw_grid(struct tradeoffs_drawing *drawing)
         !lay_out_grid(&grid, drawing, false, 2) &&
         !lay_out_grid(&grid, drawing, false, HEADING_ROWS))
         return 0;
-    int row = drawing->top + grid.heading_rows + 1 + grid.is_open;
+    const int gap = grid.is_open && !drawing->is_tight;
+    int row = drawing->top + grid.heading_rows + 1;
     draw_grid_headings(drawing, &grid);
     for (int i = 0; i < drawing->report.table->option_count; i++) {
-        draw_grid_option(drawing, &grid, i, row);
-        row += grid.is_open ? OPEN_OPTION_ROWS : 1;
+        draw_grid_option(drawing, &grid, i, row + gap);
+        row += gap + (grid.is_open ? OPEN_OPTION_ROWS : 1);
     }
-    if (!grid.is_open)
-        drawing->cursor_end = row = draw_grid_footer(drawing, row + 1);
-    return row;
+    if (grid.is_open)
+        return row + gap;
+    bool has_blank_row = !drawing->is_tight && !drawing->report.table->warning.in[LANGUAGE_EN];
+    return drawing->cursor_end = draw_grid_footer(drawing, row + has_blank_row);
 }

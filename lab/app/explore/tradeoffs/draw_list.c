@@ -1,100 +1,84 @@
-/* Draws the trade-off table on a narrow screen, where the selected option opens into one line for
- * each column. */
+/* Draws the trade-off table on a narrow screen, which shows one column for all the options. */
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/view/page.h"
 
-#define LIST_INDENT 3
+#define LIST_INDENT   3
+#define ARROW_COLUMNS 2
+#define MIN_TAP_ROWS  2 /* A finger cannot hit a single row. */
 
-struct list_line {
-    char text[EXPLORE_TEXT_BYTES];
-    struct rect area; /* Of the text, from row 0. */
-};
-
-static void measure_list_line(struct list_line *line, int columns)
+static int draw_list_text(struct canvas *canvas, int row, int column, int end, enum style style,
+                          const char *text)
 {
-    columns = ui_max(TAP_COLUMNS, columns - LIST_INDENT);
-    line->area = (struct rect){0, LIST_INDENT, ui_paragraph_rows(columns, line->text), columns};
+    struct rect area = {row, column, canvas->rows - row, ui_max(TAP_COLUMNS, end - column)};
+    return ui_paragraph(canvas, area, 0, style, text);
 }
 
-static void make_option_line(struct list_line *line, const struct tradeoffs_drawing *drawing,
-                             int index)
+/* A tap on the heading shows the next column. Returns the row after it. */
+static int draw_column_heading(const struct tradeoffs_drawing *drawing)
 {
-    const struct tradeoffs_option *option = &drawing->report.table->options[index];
-    enum language language = drawing->report.language;
-    if (index == drawing->view->cursor.option)
-        text_printf(&TEXT(line->text), UI_STRONG("%s") "\n" UI_MUTED("%s"),
-                    option->label.in[language], option->suits.in[language]);
-    else
-        text_add(&TEXT(line->text), option->label.in[language]);
-    measure_list_line(line, drawing->canvas->columns);
+    const struct tradeoffs *table = drawing->report.table;
+    const int column = drawing->view->cursor.column, top = drawing->top;
+    struct canvas *canvas = drawing->canvas;
+    char position[EXPLORE_LABEL_BYTES] = "";
+    if (table->column_count > 1)
+        text_printf(&TEXT(position), UI_MUTED("%d/%d") " " UI_YOU("›"), column + 1,
+                    table->column_count);
+    int rows = draw_list_text(canvas, top, 1, canvas->columns - ui_width(position) - ARROW_COLUMNS,
+                              STYLE_STRONG,
+                              table->columns[column].measure.label.in[drawing->report.language]);
+    ui_right(canvas, top, canvas->columns - 1, STYLE_TEXT, position);
+    ui_rule(canvas, top + rows, 0, canvas->columns);
+    canvas_spot(canvas, top, 0, rows + 1, canvas->columns,
+                (struct spot){SPOT_ITEM, EXPLORE_NEXT_COLUMN});
+    return top + rows + 1;
 }
 
-static void make_figure_line(struct list_line *line, const struct tradeoffs_drawing *drawing,
-                             int column)
+/* The figure shares the label's row if both fit. Returns the row after the option. */
+static int draw_list_option(struct tradeoffs_drawing *drawing, int index, int top)
 {
     const struct tradeoffs_report *report = &drawing->report;
-    const struct tradeoffs_figure *figure = &report->figures[drawing->view->cursor.option][column];
-    struct text text = TEXT(line->text);
-    text_add(&text, report->table->columns[column].measure.label.in[report->language]);
+    const struct tradeoffs_cell cell = {index, drawing->view->cursor.column};
+    const struct tradeoffs_figure *figure = &report->figures[index][cell.column];
+    const char *label = report->table->options[index].label.in[report->language];
+    struct canvas *canvas = drawing->canvas;
+    const int end = canvas->columns - 1;
+    bool is_selected = index == drawing->view->cursor.option;
+    bool shares_row = LIST_INDENT + ui_width(label) + 2 + tradeoffs_measure_figure(figure) <= end;
+    int label_rows = ui_paragraph_rows(ui_max(TAP_COLUMNS, end - LIST_INDENT), label);
+    int figure_row = shares_row ? top : top + label_rows;
+    int note_row =
+        shares_row ||
+                LIST_INDENT + ui_width(figure->note) + 2 + tradeoffs_measure_figure(figure) > end
+            ? figure_row + 1
+            : figure_row;
+    int rows =
+        ui_max(canvas->phone ? MIN_TAP_ROWS : 1, (figure->note ? note_row : figure_row) + 1 - top);
+    if (is_selected) {
+        ui_slab(canvas, (struct rect){top, 0, rows, canvas->columns}, STYLE_SURFACE, false);
+        drawing->cursor_end = top + rows;
+    }
+    ui_text(canvas, top, 1, 0, STYLE_MUTED, is_selected ? UI_YOU("●") : "○");
+    draw_list_text(canvas, top, LIST_INDENT, end, is_selected ? STYLE_STRONG : STYLE_TEXT, label);
+    tradeoffs_draw_figure(drawing, cell, figure_row, end, false);
     if (figure->note)
-        text_printf(&text, "\n" UI_MUTED("%s"), figure->note);
-    measure_list_line(line, drawing->canvas->columns - tradeoffs_measure_figure(figure) -
-                                2 * TRADEOFFS_BRACKET_COLUMNS - 1);
-}
-
-static int sum_list_rows(const struct list_line *lines, int count, int pitch)
-{
-    int rows = 0;
-    for (int i = 0; i < count; i++)
-        rows += ui_max(pitch, lines[i].area.rows);
-    return rows;
-}
-
-/* Returns the row of the text's first line, and moves `*row` past the line's target. */
-static int draw_list_line(struct canvas *canvas, const struct list_line *line, int *row, int pitch,
-                          bool is_selected)
-{
-    struct rect area = line->area;
-    int rows = ui_max(pitch, area.rows);
-    if (is_selected)
-        ui_slab(canvas, (struct rect){*row, 0, rows, canvas->columns}, STYLE_SURFACE, false);
-    area.row = *row + (rows - area.rows + 1) / 2;
-    ui_paragraph(canvas, area, 0, STYLE_TEXT, line->text);
-    *row += rows;
-    return area.row;
+        ui_right(canvas, note_row,
+                 note_row == figure_row ? end - tradeoffs_measure_figure(figure) - 2 : end,
+                 STYLE_MUTED, UI_FIT(end, figure->note));
+    canvas_spot(canvas, top, 0, rows, canvas->columns,
+                (struct spot){SPOT_ITEM, EXPLORE_FIRST_OPTION + index});
+    return top + rows;
 }
 
 int tradeoffs_draw_list(struct tradeoffs_drawing *drawing)
 {
-    const struct tradeoffs *table = drawing->report.table;
-    struct canvas *canvas = drawing->canvas;
-    struct list_line lines[TRADEOFFS_OPTIONS + TRADEOFFS_COLUMNS] = {0};
-    struct list_line *figures = lines + table->option_count;
-    int row = drawing->top + 1, pitch = canvas->phone ? TAP_ROWS : 1;
-    for (int i = 0; i < table->option_count; i++)
-        make_option_line(&lines[i], drawing, i);
-    for (int i = 0; i < table->column_count; i++)
-        make_figure_line(&figures[i], drawing, i);
-    /* A finger cannot hit a single row, so a phone scrolls instead. */
-    if (canvas->phone &&
-        sum_list_rows(lines, table->option_count + table->column_count, pitch) >= drawing->room)
-        pitch--;
-    ui_rule(canvas, drawing->top, 0, canvas->columns);
-    for (int option = 0; option < table->option_count; option++) {
-        bool is_selected = option == drawing->view->cursor.option;
-        int top = row, text_row = draw_list_line(canvas, &lines[option], &row, pitch, is_selected);
-        ui_text(canvas, text_row, 1, 0, STYLE_MUTED, is_selected ? UI_YOU("●") : "○");
-        canvas_spot(canvas, top, 0, row - top, canvas->columns,
-                    (struct spot){SPOT_ITEM, EXPLORE_FIRST_OPTION + option});
-        for (int column = 0; is_selected && column < table->column_count; column++) {
-            const struct tradeoffs_cell cell = {option, column};
-            top = row;
-            text_row = draw_list_line(canvas, &figures[column], &row, pitch, true);
-            tradeoffs_draw_figure(drawing, cell, text_row,
-                                  canvas->columns - TRADEOFFS_BRACKET_COLUMNS);
-            canvas_spot(canvas, top, 0, row - top, canvas->columns, tradeoffs_get_cell_spot(cell));
-            drawing->cursor_end = row;
-        }
-    }
-    return row;
+    const struct tradeoffs_report *report = &drawing->report;
+    char suits[EXPLORE_TEXT_BYTES] = "";
+    int row = draw_column_heading(drawing);
+    for (int i = 0; i < report->table->option_count; i++)
+        row = draw_list_option(drawing, i, row);
+    text_printf(&TEXT(suits), UI_MUTED("%s:") " %s",
+                tradeoffs_get_suits_heading(report->table, report->language),
+                report->table->options[drawing->view->cursor.option].suits.in[report->language]);
+    return row +
+           draw_list_text(drawing->canvas, row, 1, drawing->canvas->columns, STYLE_TEXT, suits);
 }

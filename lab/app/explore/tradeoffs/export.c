@@ -19,10 +19,10 @@ static void append_exported_cell(struct text *to, const struct tradeoffs_report 
     const struct tradeoffs *table = report->table;
     enum language language = report->language;
     if (column < 0) {
-        text_add(to, row < 0 ? tr(language, "Option", "선택지")
+        text_add(to, row < 0 ? tradeoffs_get_option_heading(table, language)
                              : table->options[row].label.in[language]);
     } else if (column == table->column_count) {
-        text_add(to, row < 0 ? tr(language, "Suits", "적합한 경우")
+        text_add(to, row < 0 ? tradeoffs_get_suits_heading(table, language)
                              : table->options[row].suits.in[language]);
     } else if (row < 0) {
         text_add(to, table->columns[column].measure.label.in[language]);
@@ -52,13 +52,20 @@ void tradeoffs_append_text(struct text *to, const struct tradeoffs_report *repor
     enum language language = report->language;
     append_without_marks(to, table->question.in[language], "\n");
     append_without_marks(to, report->answer, "\n\n");
-    append_without_marks(to, table->conditions.in[language], "\n");
+    append_without_marks(to, report->conditions, "\n");
     struct text_table rows = text_table_begin(to, language);
     TEXT_TABLE_COLUMNS(&rows, {.fit = true}, {.gap = 3, .right = true, .fit = true});
     text_table_fit(&rows, append_exported_rows, report);
     append_exported_rows(&rows, report);
-    text_printf(to, "%s\n\n%s\n", tradeoffs_get_legend(language),
-                tr(language, "What each option suits:", "선택지별 적합한 경우:"));
+    text_printf(to, "%s\n\n", tradeoffs_get_legend(language));
+    if (table->warning.in[language]) {
+        text_printf(to, "%s ", tradeoffs_get_warning_label(language));
+        append_without_marks(to, table->warning.in[language], "\n\n");
+    }
+    text_printf(to, "%s\n",
+                table->is_cumulative
+                    ? tr(language, "Notes:", "참고:")
+                    : tr(language, "What each option suits:", "선택지별 적합한 경우:"));
     for (int i = 0; i < table->option_count; i++) {
         text_add(to, "  ");
         append_without_marks(to, table->options[i].label.in[language], ": ");
@@ -77,7 +84,7 @@ void tradeoffs_append_markdown(struct text *to, const struct tradeoffs_report *r
     text_add(to, "\n\n");
     markdown_escape(to, report->answer, MARKDOWN_BLOCK | MARKDOWN_MARKS);
     text_add(to, "\n\n");
-    markdown_escape(to, table->conditions.in[report->language], MARKDOWN_BLOCK | MARKDOWN_MARKS);
+    markdown_escape(to, report->conditions, MARKDOWN_BLOCK | MARKDOWN_MARKS);
     text_add(to, "\n\n");
     for (int row = -1; row < table->option_count; row++) {
         for (int column = -1; column <= table->column_count; column++) {
@@ -87,6 +94,11 @@ void tradeoffs_append_markdown(struct text *to, const struct tradeoffs_report *r
         markdown_table_end_row(&rows);
     }
     text_printf(to, "\n%s\n", tradeoffs_get_legend(report->language));
+    if (!table->warning.in[report->language])
+        return;
+    text_printf(to, "\n**%s** ", tradeoffs_get_warning_label(report->language));
+    markdown_escape(to, table->warning.in[report->language], MARKDOWN_BLOCK | MARKDOWN_MARKS);
+    text_add(to, "\n");
 }
 
 void tradeoffs_append_caveats(struct text *to, const struct tradeoffs_report *report)
@@ -96,5 +108,42 @@ void tradeoffs_append_caveats(struct text *to, const struct tradeoffs_report *re
         markdown_escape(to, report->table->caveats[i].in[report->language],
                         MARKDOWN_BLOCK | MARKDOWN_MARKS);
         text_add(to, "\n");
+    }
+}
+
+/* Without `settings` lines, the option's values may still have their real spellings. */
+static void append_own_settings(struct text *to, const struct experiment *experiment,
+                                const struct tradeoffs_option *option)
+{
+    if (option->settings) {
+        text_add(to, option->settings);
+        return;
+    }
+    for (int i = 0; i < experiment->control_count; i++) {
+        const char *real = experiment->controls[i].values[option->plan.values[i]].real;
+        if (real && bitset_contains(option->controls, i))
+            text_printf(to, "%s\n", real);
+    }
+}
+
+void tradeoffs_append_settings(struct text *to, const struct tradeoffs_report *report, int option)
+{
+    for (int i = report->table->is_cumulative ? 0 : option; i <= option; i++)
+        append_own_settings(to, report->experiment, &report->table->options[i]);
+}
+
+void tradeoffs_append_notes(struct text *to, const struct tradeoffs_report *report, int option)
+{
+    const struct tradeoffs *table = report->table;
+    enum language language = report->language;
+    append_without_marks(to, table->options[option].label.in[language], ": ");
+    append_without_marks(to, table->options[option].suits.in[language], "\n\n");
+    size_t before_settings = to->used;
+    tradeoffs_append_settings(to, report, option);
+    text_add(to, to->used > before_settings ? "\n" : "");
+    append_without_marks(to, report->conditions, "\n");
+    for (int i = 0; i < table->caveat_count; i++) {
+        text_add(to, "\n");
+        append_without_marks(to, table->caveats[i].in[language], "\n");
     }
 }

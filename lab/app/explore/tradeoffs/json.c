@@ -13,24 +13,40 @@ static void write_prose_json(struct json *json, const char *name, const char *pr
     json_string(json, name, words);
 }
 
+/* The words are those that open the cell's run, after the experiment's name. */
+static void append_cell_arguments(struct text *to, const struct tradeoffs_report *report,
+                                  struct tradeoffs_cell cell, char separator)
+{
+    const struct experiment_plan plan = tradeoffs_make_watched_plan(report->table, cell);
+    questions_append_arguments(to, report->experiment, separator);
+    plan_append_settings_and_faults(to, report->experiment, &plan, separator);
+}
+
 static void write_tradeoffs_cell_json(struct json *json, const struct tradeoffs_report *report,
                                       struct tradeoffs_cell cell, bool has_script)
 {
     const struct experiment *experiment = report->experiment;
     const struct tradeoffs_figure *figure = &report->figures[cell.option][cell.column];
+    const struct tradeoffs_column *column = &report->table->columns[cell.column];
     const struct explore_row *row = figure->row;
-    int probe = report->table->columns[cell.column].measure.probe;
+    int probe = column->measure.probe;
     const char *compared = experiment->controls[tradeoffs_get_tab(experiment, cell)].name;
+    enum capacity_cause cause = tradeoffs_get_cause(column, &row->result);
     char changes[EXPLORE_TEXT_BYTES] = "";
-    plan_append_settings_and_faults(&TEXT(changes), experiment, &row->plan, ' ');
+    struct value value;
+    append_cell_arguments(&TEXT(changes), report, cell, ' ');
     json_open(json, NULL, '{');
     json_string(json, "text", figure->text);
     json_string(json, "metric", experiment->probes[probe].metric);
-    if (bitset_contains(row->result.known, probe))
-        json_value(json, "value", &row->result.figures[probe]);
+    if (tradeoffs_get_value(column, &row->result, &value) ||
+        bitset_contains(row->result.known, probe))
+        json_value(json, "value", &value);
     else
         json_null(json, "value");
-    json_bool(json, "best", figure->rank == TRADEOFFS_BEST);
+    if (cause != CAPACITY_CAUSES)
+        json_string(json, "cause", capacity_get_cause_name(cause));
+    json_bool(json, "best", figure->is_best);
+    json_bool(json, "good", figure->rank == TRADEOFFS_GOOD);
     json_bool(json, "failure", figure->rank == TRADEOFFS_FAILURE);
     json_bool(json, "down", experiment_result_is_still_down(&row->result, probe));
     json_bool(json, "reached", row->result.ended_early_ns != 0);
@@ -40,7 +56,7 @@ static void write_tradeoffs_cell_json(struct json *json, const struct tradeoffs_
     if (experiment->is_built_in) {
         struct text address = TEXT(changes);
         text_printf(&address, "#explore=%s", experiment->name);
-        plan_append_settings_and_faults(&address, experiment, &row->plan, ',');
+        append_cell_arguments(&address, report, cell, ',');
         text_printf(&address, "&compare=%s", compared);
         json_string(json, "address", address.at);
     }
@@ -60,12 +76,41 @@ static void write_tradeoffs_option_json(struct json *json, const struct tradeoff
     json_string(json, "name", option->name);
     write_prose_json(json, "label", option->label.in[report->language]);
     write_prose_json(json, "suits", option->suits.in[report->language]);
+    char settings[EXPLORE_TEXT_BYTES] = "";
+    tradeoffs_append_settings(&TEXT(settings), report, index);
+    json_string(json, "settings", settings);
     json_open(json, "cells", '[');
     for (int column = 0; column < report->table->column_count; column++)
         write_tradeoffs_cell_json(json, report, (struct tradeoffs_cell){index, column},
                                   has_scripts);
     json_close(json, ']');
     json_close(json, '}');
+}
+
+static void write_fields_json(struct json *json, const struct tradeoffs_report *report)
+{
+    const struct script_fields *fields = &report->experiment->fields;
+    json_open(json, "fields", '[');
+    for (int i = 0; i < fields->count; i++) {
+        char text[EXPLORE_LABEL_BYTES] = "";
+        script_field_append_value(&TEXT(text), &fields->items[i], report->language);
+        json_open(json, NULL, '{');
+        json_string(json, "name", fields->items[i].name);
+        json_string(json, "label", fields->items[i].labels[report->language]);
+        json_string(json, "text", text);
+        json_u64(json, "value", (uint64_t)fields->items[i].value);
+        json_close(json, '}');
+    }
+    json_close(json, ']');
+}
+
+static void write_question_names_json(struct json *json, const struct experiment *experiment)
+{
+    json_string(json, "name", questions_get_name(experiment, questions_find_selected(experiment)));
+    json_open(json, "questions", '[');
+    for (int i = 0; i < questions_count(experiment); i++)
+        json_string(json, NULL, questions_get_name(experiment, i));
+    json_close(json, ']');
 }
 
 void explore_write_tradeoffs_json(struct json *json, const char *name,
@@ -77,7 +122,12 @@ void explore_write_tradeoffs_json(struct json *json, const char *name,
     json_string(json, "experiment", report->experiment->name);
     write_prose_json(json, "question", table->question.in[report->language]);
     write_prose_json(json, "answer", report->answer);
-    write_prose_json(json, "conditions", table->conditions.in[report->language]);
+    write_prose_json(json, "conditions", report->conditions);
+    write_prose_json(json, "warning",
+                     table->warning.in[report->language] ? table->warning.in[report->language]
+                                                         : "");
+    write_question_names_json(json, report->experiment);
+    write_fields_json(json, report);
     json_open(json, "columns", '[');
     for (int i = 0; i < table->column_count; i++) {
         const struct tradeoffs_column *column = &table->columns[i];
@@ -102,6 +152,9 @@ void explore_write_tradeoffs_json(struct json *json, const char *name,
 bool explore_verify_tradeoffs_claims(const struct tradeoffs_report *report)
 {
     bool all_hold = true;
+    /* The claims describe the file's own numbers. */
+    if (!script_fields_are_default(&report->experiment->fields))
+        return true;
     for (int i = 0; i < report->table->claim_count; i++) {
         const struct tradeoffs_claim *claim = &report->table->claims[i];
         const struct explore_row *left =
@@ -110,8 +163,7 @@ bool explore_verify_tradeoffs_claims(const struct tradeoffs_report *report)
             report->figures[claim->right.option][claim->right.column].row;
         char why[LINE_BYTES] = "";
         struct error error;
-        if (tradeoffs_verify_claim(report->experiment, claim, &left->result, &right->result,
-                                   &error))
+        if (tradeoffs_verify_claim(report->table, claim, &left->result, &right->result, &error))
             continue;
         error.line = claim->line;
         error.column = 1;

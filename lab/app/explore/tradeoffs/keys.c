@@ -1,31 +1,78 @@
 /* Opens the trade-off table, moves its cursor, and opens a cell's run. */
+#include "lab/app/chat/for_chat.h"
 #include "lab/app/explore/tradeoffs/view.h"
 
 #define SCROLL_ROWS 8
 
 /* --- Opening and leaving ---------------------------------------------------------------------- */
 
-void tradeoffs_open(struct model *model)
+void tradeoffs_open_question(struct model *model, int index)
 {
     struct explore *explore = explore_get_state(model);
     struct tradeoffs_view *view = &explore->tradeoffs;
     if (!explore->experiment || !tradeoffs_is_offered(explore))
         return;
-    if (!view->has_cursor)
-        view->cursor.option = explore->experiment->tradeoffs->selected_option;
+    struct experiment *owner = questions_select(explore->experiment, index);
+    if (!view->has_cursor || view->question != index)
+        view->cursor = (struct tradeoffs_cell){owner->tradeoffs->selected_option, 0};
+    view->follows_cursor &= view->question == index;
     view->has_cursor |= !explore->host->go_next;
+    view->question = index;
     view->state = TRADEOFFS_OPEN;
-    explore_request_rows(explore);
+    explore_switch_experiment(explore, owner);
     model->scroll = 0;
     model->redraw = true;
+}
+
+void tradeoffs_open(struct model *model)
+{
+    const struct explore *explore = explore_get_state(model);
+    const struct experiment *experiment = explore->experiment;
+    if (!experiment || !tradeoffs_is_offered(explore))
+        return;
+    bool keeps_question = experiment->parent || explore->host->is_after_questions ||
+                          explore->tradeoffs.state != TRADEOFFS_CLOSED;
+    tradeoffs_open_question(model, keeps_question
+                                       ? questions_find_selected(experiment)
+                                       : questions_find_fitting(experiment, &explore->position.plan,
+                                                                explore->position.tab));
+}
+
+bool tradeoffs_has_next_question(const struct model *model)
+{
+    return !explore_has_next_step(model) &&
+           questions_count(explore_get_state(model)->experiment) > 1;
+}
+
+void tradeoffs_open_next_question(struct model *model)
+{
+    const struct explore *explore = explore_get_state(model);
+    tradeoffs_open_question(model, (explore->tradeoffs.question + 1) %
+                                       questions_count(explore->experiment));
 }
 
 void tradeoffs_close(struct model *model)
 {
     struct explore *explore = explore_get_state(model);
     explore->tradeoffs.state = TRADEOFFS_CLOSED;
-    explore_request_rows(explore);
+    explore_switch_experiment(explore, experiment_get_root(explore->experiment));
     model->scroll = 0;
+}
+
+static void edit_first_field(struct model *model)
+{
+    tradeoffs_edit_field(model, 0);
+}
+
+static void show_settings_and_notes(struct model *model)
+{
+    const struct explore *explore = explore_get_state(model);
+    char settings[EXPLORE_TEXT_BYTES] = "", notes[ANSWER_BYTES] = "";
+    struct tradeoffs_report report;
+    tradeoffs_make_report(&report, explore, model->language);
+    tradeoffs_append_settings(&TEXT(settings), &report, explore->tradeoffs.cursor.option);
+    tradeoffs_append_notes(&TEXT(notes), &report, explore->tradeoffs.cursor.option);
+    for_chat_settings(model, settings, notes);
 }
 
 static void watch_selected_cell(struct model *model)
@@ -33,7 +80,7 @@ static void watch_selected_cell(struct model *model)
     struct explore *explore = explore_get_state(model);
     const struct tradeoffs_cell cell = explore->tradeoffs.cursor;
     const struct explore_position position = {
-        .plan = tradeoffs_make_plan(explore->experiment->tradeoffs, cell),
+        .plan = tradeoffs_make_watched_plan(explore->experiment->tradeoffs, cell),
         .tab = tradeoffs_get_tab(explore->experiment, cell),
         .stop = EXPERIMENT_NONE};
     explore->tradeoffs.state = TRADEOFFS_WATCHED;
@@ -47,7 +94,8 @@ bool tradeoffs_shows_watched_cell(const struct explore *explore)
     const struct tradeoffs_cell cell = explore->tradeoffs.cursor;
     if (explore->tradeoffs.state != TRADEOFFS_WATCHED)
         return false;
-    const struct experiment_plan plan = tradeoffs_make_plan(explore->experiment->tradeoffs, cell);
+    const struct experiment_plan plan =
+        tradeoffs_make_watched_plan(explore->experiment->tradeoffs, cell);
     return plan_equals(explore->experiment, &plan, &explore->position.plan) &&
            explore->position.tab == tradeoffs_get_tab(explore->experiment, cell);
 }
@@ -99,13 +147,26 @@ void tradeoffs_click_item(struct model *model, int32_t item)
     struct explore *explore = explore_get_state(model);
     struct tradeoffs_view *view = &explore->tradeoffs;
     int option = item - EXPLORE_FIRST_OPTION, cell = item - EXPLORE_FIRST_CELL;
-    if (cell >= 0) {
+    int field = item - EXPLORE_FIRST_FIELD;
+    if (field >= 0 && field < explore->experiment->fields.count) {
+        tradeoffs_edit_field(model, field);
+        return;
+    }
+    if (tradeoffs_is_editing(model))
+        tradeoffs_finish_editing(model);
+    if (tradeoffs_is_editing(model))
+        return;
+    if (item == EXPLORE_NEXT_COLUMN) {
+        view->cursor.column =
+            (view->cursor.column + 1) % explore->experiment->tradeoffs->column_count;
+    } else if (cell >= 0) {
         move_tradeoffs_cursor(model, cell / TRADEOFFS_COLUMNS - view->cursor.option,
                               cell % TRADEOFFS_COLUMNS - view->cursor.column);
         watch_selected_cell(model);
     } else if (option >= 0 && option < explore->experiment->tradeoffs->option_count) {
         view->cursor.option = option;
         view->follows_cursor = true;
+        view->has_cursor |= explore_is_phone_sized(model);
     }
 }
 
@@ -145,6 +206,11 @@ unsigned tradeoffs_list_menu_items(const struct model *model, struct action rows
 {
     const struct words *next = explore_get_state(model)->host->next_label;
     unsigned count = 0;
+    if (tradeoffs_has_fields(model))
+        rows[count++] = (struct action){"e", .words = {"Use my numbers", "내 수치 입력"}};
+    rows[count++] = (struct action){"i", .words = {"Settings and notes", "설정과 참고 사항"}};
+    if (tradeoffs_has_next_question(model))
+        rows[count++] = (struct action){"]", .words = {"Next question", "다음 질문"}};
     rows[count++] = (struct action){"Y", .words = {"Copy as Markdown", "Markdown으로 복사"}};
     rows[count++] = (struct action){"y", .words = {"Copy a link", "링크 복사"}};
     if (next)
@@ -161,7 +227,7 @@ const struct action tradeoffs_keys[] = {
      .call = press_tradeoffs_button},
     {"Down",
      ON_LINE,
-     {"select a figure", "수치 선택"},
+     {"select", "선택"},
      .step = screen_step,
      .by = 1,
      .second = 'j',
@@ -177,8 +243,19 @@ const struct action tradeoffs_keys[] = {
      .useful = can_scroll_tradeoffs},
     {"PgUp", UNLISTED, .step = scroll_tradeoffs, .by = -SCROLL_ROWS},
     {"Home", UNLISTED, .step = scroll_tradeoffs, .by = INT16_MIN},
-    {"[",
+    {"e",
+     IN_HELP,
+     {"use my numbers", "내 수치 입력"},
+     .call = edit_first_field,
+     .here = tradeoffs_has_fields},
+    {"i", IN_HELP, {"settings and notes", "설정과 참고 사항"}, .call = show_settings_and_notes},
+    {"]",
      ON_LINE,
+     {"next question", "다음 질문"},
+     .call = tradeoffs_open_next_question,
+     .here = tradeoffs_has_next_question},
+    {"[",
+     IF_ROOM,
      {"back to Explore", "실험으로"},
      .call = tradeoffs_close,
      .here = has_explore_behind},
@@ -187,7 +264,7 @@ const struct action tradeoffs_keys[] = {
      {"next page", "다음 페이지"},
      .call = explore_skip_to_next_step,
      .here = explore_has_next_step},
-    {"Y", IN_HELP, {"copy as Markdown", "Markdown으로 복사"}, .call = explore_copy_markdown},
+    {"Y", ON_LINE, {"copy the table", "표 복사"}, .call = explore_copy_markdown},
     {"y", IF_ROOM, {"copy a link", "링크 복사"}, .call = explore_copy_link},
     {"M", IN_HELP, {"menu", "메뉴"}, .call = explore_open_menu, .here = explore_is_phone_sized},
     {0}};

@@ -14,7 +14,7 @@ static inline bool tradeoffs_is_open(const struct explore *explore)
 /* Before a lesson's questions, the table would give their answers away. */
 static inline bool tradeoffs_is_offered(const struct explore *explore)
 {
-    return explore->experiment->tradeoffs &&
+    return questions_count(explore->experiment) &&
            (!explore->host->go_next || explore->host->is_after_questions);
 }
 
@@ -23,7 +23,13 @@ static inline bool tradeoffs_is_offered(const struct explore *explore)
 extern const struct action tradeoffs_keys[];
 extern const struct action tradeoffs_entry_keys[]; /* These lead from Explore to the table. */
 bool tradeoffs_is_shown(const struct model *model);
-void tradeoffs_open(struct model *model); /* Does nothing unless the table is offered. */
+/* Both do nothing unless the table is offered. The first returns to the question that was open, or
+ * else opens the one that fits the present setting. */
+void tradeoffs_open(struct model *model);
+void tradeoffs_open_question(struct model *model, int index);
+/* Returns false in a lesson, which has only its own question. */
+bool tradeoffs_has_next_question(const struct model *model);
+void tradeoffs_open_next_question(struct model *model);
 void tradeoffs_close(struct model *model);
 void tradeoffs_select_adjacent_option(struct model *model, int by);
 void tradeoffs_click_item(struct model *model, int32_t item);
@@ -31,6 +37,23 @@ unsigned tradeoffs_list_menu_items(const struct model *model, struct action rows
 /* Whether Explore shows the run of the cell that was opened. */
 bool tradeoffs_shows_watched_cell(const struct explore *explore);
 const char *tradeoffs_get_main_button_label(const struct explore *explore, enum language language);
+
+/* --- Typing numbers (fields.c) ---------------------------------------------------------------- */
+
+bool tradeoffs_has_fields(const struct model *model);
+bool tradeoffs_is_editing(const struct model *model);
+/* These two first apply what has been typed, and stay in that field if it is invalid. */
+void tradeoffs_edit_field(struct model *model, int index);
+void tradeoffs_finish_editing(struct model *model);
+void tradeoffs_reset_fields(struct model *model);
+/* Returns false with the reason in the model's message. */
+bool tradeoffs_apply_fields(struct model *model, const struct script_fields *fields);
+
+/* --- The dialogue of --plain (plain.c) -------------------------------------------------------- */
+
+enum tradeoffs_reply { TRADEOFFS_NOT_UNDERSTOOD, TRADEOFFS_ANSWERED, TRADEOFFS_CHANGED };
+enum tradeoffs_reply tradeoffs_run_plain_line(struct model *model, const char *line);
+void tradeoffs_print_plain_choices(const struct model *model);
 
 /* --- Drawing (draw.c, draw_grid.c, draw_list.c) ----------------------------------------------- */
 
@@ -40,19 +63,23 @@ struct tradeoffs_drawing {
     struct tradeoffs_report report;
     const struct tradeoffs_view *view;
     struct canvas *canvas; /* It is as wide as the body, and taller than any table. */
-    int top, room;         /* The table's first row, and the rows that it has without scrolling. */
+    const char *typed;     /* The text of the field that is being edited, or NULL. */
+    int top;               /* The table's first row. */
+    bool is_tight;         /* The screen has no rows to spare. */
     int cursor_end;        /* The row after the selected option. */
 };
 
-/* Both return the row after the table. The grid returns 0 and draws nothing if it is too wide. */
+/* Each returns the row after what it has drawn. The grid returns 0 and draws nothing if it is too
+ * wide. */
 int tradeoffs_draw_grid(struct tradeoffs_drawing *drawing);
 int tradeoffs_draw_list(struct tradeoffs_drawing *drawing);
+int tradeoffs_draw_fields(const struct tradeoffs_drawing *drawing, int row);
 
 #define TRADEOFFS_BRACKET_COLUMNS 2 /* The cursor takes so many at each side of a figure. */
 int tradeoffs_measure_figure(const struct tradeoffs_figure *figure);
 /* Draws a figure that ends before the column `end`. */
 void tradeoffs_draw_figure(const struct tradeoffs_drawing *drawing, struct tradeoffs_cell cell,
-                           int row, int end);
+                           int row, int end, bool shows_cursor);
 struct spot tradeoffs_get_cell_spot(struct tradeoffs_cell cell);
 
 #endif

@@ -17,10 +17,10 @@ static void append_conclusion_cells(struct text *to, const struct tradeoffs_repo
 {
     const struct tradeoffs *table = report->table;
     enum language language = report->language;
-    append_conclusion_cell(to, tr(language, "Option", "선택지"));
+    append_conclusion_cell(to, tradeoffs_get_option_heading(table, language));
     for (int column = 0; column < table->column_count; column++)
         append_conclusion_cell(to, table->columns[column].measure.label.in[language]);
-    append_conclusion_cell(to, tr(language, "Suits", "적합한 경우"));
+    append_conclusion_cell(to, tradeoffs_get_suits_heading(table, language));
     for (int row = 0; row < table->option_count; row++) {
         append_conclusion_cell(to, table->options[row].label.in[language]);
         for (int column = 0; column < table->column_count; column++) {
@@ -47,8 +47,13 @@ static void describe_conclusion(struct conclusion *to, const struct explore *exp
         return;
     struct text conditions = TEXT(to->parts[CONCLUSION_CONDITIONS]);
     recap_append_prose(&TEXT(to->parts[CONCLUSION_QUESTION]), report.table->question.in[language]);
-    recap_append_prose(&TEXT(to->parts[CONCLUSION_ANSWER]), report.answer);
-    recap_append_prose(&conditions, report.table->conditions.in[language]);
+    struct text answer = TEXT(to->parts[CONCLUSION_ANSWER]);
+    recap_append_prose(&answer, report.answer);
+    if (report.table->warning.in[language]) {
+        text_printf(&answer, " %s ", tradeoffs_get_warning_label(language));
+        recap_append_prose(&answer, report.table->warning.in[language]);
+    }
+    recap_append_prose(&conditions, report.conditions);
     text_printf(&conditions, " (%s)", tradeoffs_get_legend(language));
     append_conclusion_cells(&TEXT(to->parts[CONCLUSION_CELLS]), &report);
     to->column_count = report.table->column_count + 2;
@@ -76,13 +81,18 @@ void meeting_record_conclusion(struct model *model)
     if (model->screen != &conclusion_screen || !tradeoffs_is_open(explore) ||
         explore_is_computing(explore))
         return;
-    if (!is_conclusion_recorded(model)) {
-        for (enum language language = 0; language < LANGUAGES; language++)
-            describe_conclusion(&meeting->records[meeting->at].conclusions[language], explore,
-                                language);
-        if (is_conclusion_recorded(model))
-            store_conclusions(model);
+    /* The group may type other numbers, and the summary keeps the last ones. */
+    bool is_changed = false;
+    for (enum language language = 0; language < LANGUAGES; language++) {
+        struct conclusion *kept = &meeting->records[meeting->at].conclusions[language], shown;
+        describe_conclusion(&shown, explore, language);
+        if (shown.column_count && memcmp(&shown, kept, sizeof shown) != 0) {
+            *kept = shown;
+            is_changed = true;
+        }
     }
+    if (is_changed)
+        store_conclusions(model);
     if (meeting->after_table)
         run_step_after_table(model);
 }

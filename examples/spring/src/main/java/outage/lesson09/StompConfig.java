@@ -18,7 +18,7 @@ public class StompConfig implements WebSocketMessageBrokerConfigurer {
 
     @Override
     public void configureMessageBroker(MessageBrokerRegistry broker) {
-        broker.setCacheLimit(100_000);
+        broker.setCacheLimit(200_000);
     }
     // end snippet
 }

@@ -1,0 +1,109 @@
+/* Chooses the sentences that a table's cells support. See cells.h. */
+#include <string.h>
+
+#include "lab/app/explore/tradeoffs/cells.h"
+#include "lab/course/lesson/annotations.h"
+
+enum sentence_state { SENTENCE_HOLDS, SENTENCE_WAITS, SENTENCE_FAILS };
+
+static enum sentence_state evaluate_sentence(const struct tradeoffs_report *report,
+                                             const struct tradeoffs_sentence *sentence)
+{
+    enum sentence_state state = SENTENCE_HOLDS;
+    for (int i = 0; i < sentence->condition_count; i++) {
+        const struct tradeoffs_claim *claim = &sentence->conditions[i];
+        const struct explore_row *left =
+            report->figures[claim->left.option][claim->left.column].row;
+        const struct explore_row *right =
+            report->figures[claim->right.option][claim->right.column].row;
+        if (!left || !right)
+            state = SENTENCE_WAITS;
+        else if (!tradeoffs_verify_claim(report->table, claim, &left->result, &right->result,
+                                         &(struct error){0}))
+            return SENTENCE_FAILS;
+    }
+    return state;
+}
+
+struct cell_filling {
+    const struct tradeoffs_report *report;
+    bool has_pending_cell;
+};
+
+static bool fill_cell_placeholder(void *user, const char *placeholder, struct text *to)
+{
+    struct cell_filling *filling = user;
+    struct tradeoffs_cell cell;
+    if (!tradeoffs_parse_cell(filling->report->table, placeholder, &cell))
+        return false;
+    const struct tradeoffs_figure *figure = &filling->report->figures[cell.option][cell.column];
+    filling->has_pending_cell |= !figure->row;
+    text_add(to, figure->row ? figure->text : "...");
+    return true;
+}
+
+/* Appends whole sentences up to the first one that quotes a pending cell, and returns false if
+ * there is such a sentence. */
+static bool append_known_sentences(struct text *to, const struct tradeoffs_report *report,
+                                   const char *prose)
+{
+    while (*prose) {
+        struct cell_filling filling = {report, false};
+        char sentence[EXPLORE_TEXT_BYTES] = "", filled[EXPLORE_TEXT_BYTES] = "";
+        size_t bytes = lesson_sentence_length(prose);
+        text_add_bytes(&TEXT(sentence), prose, bytes);
+        lesson_prose(&TEXT(filled), sentence, fill_cell_placeholder, &filling);
+        if (filling.has_pending_cell)
+            return false;
+        text_printf(to, "%s%s", to->used ? " " : "", filled);
+        prose += bytes + strspn(prose + bytes, " \n");
+    }
+    return true;
+}
+
+/* Returns false while the cells that it needs are pending. */
+static bool append_recommendation(struct text *to, const struct tradeoffs_report *report)
+{
+    for (int i = 0; i < report->table->recommendation_count; i++) {
+        const struct tradeoffs_sentence *sentence = &report->table->recommendations[i];
+        enum sentence_state state = evaluate_sentence(report, sentence);
+        if (state != SENTENCE_FAILS)
+            return state == SENTENCE_HOLDS &&
+                   append_known_sentences(to, report, sentence->text.in[report->language]);
+    }
+    return true;
+}
+
+void tradeoffs_write_answer(struct tradeoffs_report *report)
+{
+    const struct tradeoffs *table = report->table;
+    struct text answer = TEXT_CLEARED(report->answer);
+    bool is_complete = append_recommendation(&answer, report);
+    report->advice_bytes = lesson_sentence_length(report->answer);
+    if (!is_complete && !answer.used)
+        text_add(&answer, tr(report->language, "Simulating...", "시뮬레이션하고 있습니다..."));
+    for (int i = 0; is_complete && i < table->sentence_count; i++) {
+        if (evaluate_sentence(report, &table->answer[i]) != SENTENCE_HOLDS)
+            continue;
+        text_add(&answer, answer.used ? " " : "");
+        lesson_prose(&answer, table->answer[i].text.in[report->language], fill_cell_placeholder,
+                     &(struct cell_filling){report, false});
+    }
+}
+
+const char *tradeoffs_get_warning_label(enum language language)
+{
+    return tr(language, "Watch out:", "주의:");
+}
+
+const char *tradeoffs_get_option_heading(const struct tradeoffs *table, enum language language)
+{
+    return table->is_cumulative ? tr(language, "Each row adds to the last", "위 행의 설정에 추가")
+                                : tr(language, "Option", "선택지");
+}
+
+const char *tradeoffs_get_suits_heading(const struct tradeoffs *table, enum language language)
+{
+    return table->is_cumulative ? tr(language, "Note", "참고")
+                                : tr(language, "Suits", "적합한 경우");
+}

@@ -1,0 +1,92 @@
+/* What can be typed under a trade-off table in --plain. */
+#include <stdio.h>
+#include <string.h>
+
+#include "lab/app/explore/arguments.h"
+#include "lab/app/explore/tradeoffs/view.h"
+#include "lab/base/words/printable.h"
+
+void tradeoffs_print_plain_choices(const struct model *model)
+{
+    const struct script_fields *fields = &explore_get_state(model)->experiment->fields;
+    for (int i = 0; i < fields->count; i++) {
+        char value[EXPLORE_LABEL_BYTES] = "";
+        script_field_append_value(&TEXT(value), &fields->items[i], model->language);
+        printf("  %s=%s  %s\n", fields->items[i].name, value,
+               PRINTABLE(fields->items[i].labels[model->language]));
+    }
+    printf("  i  %s\n", tr(model->language, "Settings and notes", "설정과 참고 사항"));
+    if (tradeoffs_has_next_question(model))
+        printf("  ]  %s\n", tr(model->language, "Next question", "다음 질문"));
+    puts(tr(model->language, "Enter: Back to Explore", "Enter: 실험으로 돌아가기"));
+}
+
+/* No row can be selected here, so every option's settings are printed. */
+static void print_settings_and_notes(const struct model *model)
+{
+    char words[EXPLORE_TABLE_BYTES] = "";
+    struct text text = TEXT(words);
+    struct tradeoffs_report report;
+    tradeoffs_make_report(&report, explore_get_state(model), model->language);
+    int last = report.table->option_count - 1;
+    for (int i = 0; i < last; i++) {
+        const char *label = report.table->options[i].label.in[model->language];
+        lesson_plain(&text, label, label + strlen(label));
+        text_add(&text, ":\n");
+        tradeoffs_append_settings(&text, &report, i);
+        text_add(&text, "\n");
+    }
+    tradeoffs_append_notes(&text, &report, last);
+    fputs(words, stdout);
+}
+
+/* A value may contain spaces, as in `ram=8 GiB`, so it ends only before the next NAME=. */
+static const char *find_value_end(const char *value)
+{
+    const char *end = strchr(value, '=');
+    if (!end)
+        return value + strlen(value);
+    while (end > value && end[-1] != ' ')
+        end--;
+    return end;
+}
+
+static bool apply_typed_fields(struct model *model, const char *line)
+{
+    struct script_fields fields = explore_get_state(model)->experiment->fields;
+    struct error error = {0};
+    while (*line && !error.id) {
+        char value[LINE_BYTES] = "";
+        int index = explore_find_argument_field(&fields, line);
+        if (index < 0) {
+            error_set(&error, ERROR_TRADEOFFS_CHANGE, 0, line);
+            break;
+        }
+        const char *start = strchr(line, '=') + 1;
+        line = find_value_end(start);
+        text_add_bytes(&TEXT(value), start, (size_t)(line - start));
+        script_field_parse(&fields.items[index], value, model->language, &error);
+    }
+    if (error.id)
+        error_add(&TEXT_CLEARED(model->message), &error, model->language);
+    else if (tradeoffs_apply_fields(model, &fields))
+        return true;
+    puts(PRINTABLE(model->message));
+    model->message[0] = 0;
+    return false;
+}
+
+enum tradeoffs_reply tradeoffs_run_plain_line(struct model *model, const char *line)
+{
+    if (strcmp(line, "i") == 0) {
+        print_settings_and_notes(model);
+        return TRADEOFFS_ANSWERED;
+    }
+    if (strcmp(line, "]") == 0 && tradeoffs_has_next_question(model)) {
+        tradeoffs_open_next_question(model);
+        return TRADEOFFS_CHANGED;
+    }
+    if (explore_find_argument_field(&explore_get_state(model)->experiment->fields, line) < 0)
+        return TRADEOFFS_NOT_UNDERSTOOD;
+    return apply_typed_fields(model, line) ? TRADEOFFS_CHANGED : TRADEOFFS_ANSWERED;
+}

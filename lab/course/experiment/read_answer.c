@@ -1,0 +1,169 @@
+/* Reads the `tradeoffs` lines that interpret a table: its sentences, and the claims about it. */
+#include <string.h>
+
+#include "lab/course/experiment/loader.h"
+#include "lab/course/experiment/tradeoffs.h"
+#include "lab/course/lesson/lesson.h"
+
+#define SENTENCE_CELLS       240
+#define RECOMMENDATION_CELLS 400
+#define CAVEAT_CELLS         600
+
+/* --- Claims ----------------------------------------------------------------------------------- */
+
+static bool parse_cell_or_fail(struct experiment_loader *loader, const char *name,
+                               struct tradeoffs_cell *cell)
+{
+    return tradeoffs_parse_cell(loader->table, name, cell) ||
+           loader_fail_with_error(loader, ERROR_TRADEOFFS_CELL, name, NULL);
+}
+
+static bool read_claim_cause(struct experiment_loader *loader, struct tradeoffs_claim *claim)
+{
+    char names[sizeof loader->error.arguments[0]] = "";
+    struct text list = TEXT(names);
+    const char *word;
+    claim->compared = TRADEOFFS_BY_CAUSE;
+    if (!loader_read_word(loader, &word))
+        return false;
+    for (claim->cause = 0; claim->cause < CAPACITY_CAUSES; claim->cause++) {
+        if (strcmp(capacity_get_cause_name(claim->cause), word) == 0)
+            return true;
+        text_printf(&list, "%s%s", list.used ? "|" : "", capacity_get_cause_name(claim->cause));
+    }
+    return loader_fail_with_error(loader, ERROR_NOT_A_CHOICE, word, names);
+}
+
+static bool read_claim_comparison(struct experiment_loader *loader, struct tradeoffs_claim *claim)
+{
+    const char *word;
+    if (!loader_read_word(loader, &word) ||
+        !language_operator(&loader->command, loader->word - 1, &claim->comparison,
+                           &loader->error) ||
+        !loader_read_word(loader, &word))
+        return false;
+    if (strchr(word, ':')) {
+        claim->compared = TRADEOFFS_WITH_CELL;
+        if (!parse_cell_or_fail(loader, word, &claim->right))
+            return false;
+    } else {
+        claim->compared = strcmp(word, "down") == 0 ? TRADEOFFS_WITH_DOWN : TRADEOFFS_WITH_NUMBER;
+        claim->number = loader_copy_string(loader, word, strlen(word));
+    }
+    if (claim->comparison != OP_NEAR || !loader_accept_flag(loader, "within"))
+        return true;
+    return loader_read_word(loader, &word) &&
+           (language_number(word, UNIT_PERCENT, &claim->tolerance, &loader->error) ||
+            loader_fail_at_last_word(loader));
+}
+
+/* Reads the rest of the loader's words. */
+static bool read_claim(struct experiment_loader *loader, struct tradeoffs_claim *claim)
+{
+    struct command words;
+    char text[COMMAND_BYTES] = "";
+    const char *word;
+    command_tail(&words, &loader->command, loader->word);
+    language_join(&TEXT(text), &words);
+    claim->text = loader_copy_string(loader, text, strlen(text));
+    claim->line = loader->command.line;
+    if (!loader_read_word(loader, &word) || !parse_cell_or_fail(loader, word, &claim->left))
+        return false;
+    claim->right = claim->left;
+    if (loader_accept_flag(loader, "passes"))
+        claim->compared = TRADEOFFS_PASSES;
+    else if (loader_accept_flag(loader, "fails"))
+        claim->compared = TRADEOFFS_FAILS;
+    else if (loader->table->columns[claim->left.column].kind != TRADEOFFS_METRIC &&
+             loader_accept_flag(loader, "by"))
+        return read_claim_cause(loader, claim);
+    else
+        return read_claim_comparison(loader, claim);
+    return true;
+}
+
+bool loader_read_tradeoffs_claim(struct experiment_loader *loader, struct tradeoffs *table)
+{
+    return loader_check_list_capacity(loader, table->claim_count, TRADEOFFS_CLAIMS,
+                                      "tradeoffs expect") &&
+           read_claim(loader, &table->claims[table->claim_count++]);
+}
+
+/* The value of an `if=` is read as if it were a line of its own. */
+static bool read_sentence_condition(struct experiment_loader *loader, const char *text,
+                                    struct tradeoffs_claim *claim)
+{
+    struct experiment_loader inner = {
+        .experiment = loader->experiment, .table = loader->table, .usage = loader->usage};
+    if (language_split(&inner.command, text, loader->command.line, &inner.error) &&
+        inner.command.count && read_claim(&inner, claim) && loader_expect_end_of_line(&inner))
+        return true;
+    if (inner.error.id != ERROR_TRADEOFFS_CELL && inner.error.id != ERROR_NOT_A_CHOICE)
+        return loader_fail_with_error(loader, ERROR_TRADEOFFS_CONDITION, text, NULL);
+    loader->error = inner.error;
+    return loader_fail_at_last_word(loader);
+}
+
+/* --- Sentences -------------------------------------------------------------------------------- */
+
+struct placeholder_check {
+    struct experiment_loader *loader;
+    bool is_valid;
+};
+
+static bool check_cell_placeholder(void *user, const char *placeholder, struct text *to)
+{
+    struct placeholder_check *check = user;
+    (void)to;
+    if (check->is_valid)
+        check->is_valid =
+            parse_cell_or_fail(check->loader, placeholder, &(struct tradeoffs_cell){0});
+    return true;
+}
+
+static bool read_sentence(struct experiment_loader *loader, size_t max_cells,
+                          struct tradeoffs_sentence *sentence)
+{
+    struct placeholder_check check = {loader, true};
+    char ignored[1];
+    for (const char *text; (text = loader_accept_option(loader, "if"));)
+        if (!loader_check_list_capacity(loader, sentence->condition_count, EXPERIMENT_GUARD_TERMS,
+                                        "if=") ||
+            !read_sentence_condition(loader, text,
+                                     &sentence->conditions[sentence->condition_count++]))
+            return false;
+    if (!loader_read_text(loader, max_cells, &sentence->text))
+        return false;
+    for (int language = 0; language < LANGUAGES; language++)
+        lesson_prose(&TEXT(ignored), sentence->text.in[language], check_cell_placeholder, &check);
+    return check.is_valid;
+}
+
+bool loader_read_tradeoffs_recommendation(struct experiment_loader *loader, struct tradeoffs *table)
+{
+    return loader_check_list_capacity(loader, table->recommendation_count,
+                                      TRADEOFFS_RECOMMENDATIONS, "tradeoffs recommend") &&
+           read_sentence(loader, RECOMMENDATION_CELLS,
+                         &table->recommendations[table->recommendation_count++]);
+}
+
+bool loader_read_tradeoffs_answer(struct experiment_loader *loader, struct tradeoffs *table)
+{
+    return loader_check_list_capacity(loader, table->sentence_count, TRADEOFFS_SENTENCES,
+                                      "tradeoffs answer") &&
+           read_sentence(loader, SENTENCE_CELLS, &table->answer[table->sentence_count++]);
+}
+
+bool loader_read_tradeoffs_warning(struct experiment_loader *loader, struct tradeoffs *table)
+{
+    if (table->warning.in[LANGUAGE_EN])
+        return loader_fail_with_error(loader, ERROR_LESSON_TWICE, "tradeoffs warning", NULL);
+    return loader_read_text(loader, SENTENCE_CELLS, &table->warning);
+}
+
+bool loader_read_tradeoffs_caveat(struct experiment_loader *loader, struct tradeoffs *table)
+{
+    return loader_check_list_capacity(loader, table->caveat_count, TRADEOFFS_CAVEATS,
+                                      "tradeoffs caveat") &&
+           loader_read_text(loader, CAVEAT_CELLS, &table->caveats[table->caveat_count++]);
+}

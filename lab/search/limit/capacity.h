@@ -1,0 +1,106 @@
+/*
+ * How many chat users a server can hold for good, fast enough for a table on the screen.
+ *
+ * A trial connects a number of users in silence, lets them chat, and judges the run by the goals of
+ * `outage limit` (goals.h). It is shorter than a soak, so it also requires spare capacity in every
+ * resource. A search is a series of trials, each in a new session. It starts with the world's own
+ * number of users, so that this verdict is known first.
+ *
+ *     while (!search.is_done) {
+ *         capacity_trial_begin(&trial, open_the_world(), "crowd", search.next_users, &error);
+ *         while (!capacity_trial_advance(&trial, 0)) {}
+ *         capacity_search_record(&search, &trial.verdict);
+ *         capacity_trial_end(&trial);
+ *     }
+ */
+#ifndef LAB_SEARCH_LIMIT_CAPACITY_H
+#define LAB_SEARCH_LIMIT_CAPACITY_H
+
+#include "lab/search/limit/goals.h"
+#include "sim/engine/resource.h"
+
+#define CAPACITY_MAX_USERS 200000
+
+enum capacity_outcome {
+    CAPACITY_KEEPS_UP,
+    CAPACITY_CANNOT_CONNECT,
+    CAPACITY_OUT_OF_MEMORY,
+    CAPACITY_PILES_UP,
+    CAPACITY_TOO_SLOW,
+    CAPACITY_NO_HEADROOM,
+    CAPACITY_OUTCOMES
+};
+
+/* Of the last three, a later one makes the earlier ones wait, so it is the cause if both are busy.
+ */
+enum capacity_cause {
+    CAPACITY_CONNECTIONS,
+    CAPACITY_HEAP,
+    CAPACITY_RAM,
+    CAPACITY_THREADS,
+    CAPACITY_POOL,
+    CAPACITY_CPU,
+    CAPACITY_CAUSES
+};
+
+struct capacity_verdict {
+    uint64_t users;
+    enum capacity_outcome outcome;
+    enum capacity_cause cause; /* If the server keeps up, it is what will run out first. */
+    uint64_t estimate;         /* Of the limit. It is exact for CAPACITY_CONNECTIONS. */
+};
+
+/* --- One trial (capacity_trial.c) ------------------------------------------------------------- */
+
+struct capacity_trial {
+    struct session *session; /* The caller opens and closes it. */
+    uint64_t soak_ns;        /* Unless it is 0, the users chat for so long. A test may set it. */
+    struct capacity_verdict verdict;
+
+    enum { CAPACITY_CONNECTING, CAPACITY_WARMING, CAPACITY_COUNTING, CAPACITY_JUDGED } phase;
+    uint32_t client, server;
+    uint64_t send_rate, until_ns, counted_from_ns, window_ns;
+    uint64_t max_connected, grew_ns;
+    double empty_use[CAPACITY_THREADS]; /* The shares in use before the first user. */
+    struct resource_list resources;     /* As they were when counting began, like the next two. */
+    uint64_t cpu_ns;
+    int64_t deliveries;
+    struct goals_count count;
+};
+
+/* The session must be at 0 s, and loses its scheduled commands. `users` may be 0 for the client's
+ * own number. */
+bool capacity_trial_begin(struct capacity_trial *trial, struct session *session, const char *client,
+                          uint64_t users, struct error *error);
+/* Simulates about `max_events` events, or any number if that is 0. Returns true once there is a
+ * verdict, or if the session has failed. */
+bool capacity_trial_advance(struct capacity_trial *trial, uint64_t max_events);
+void capacity_trial_end(struct capacity_trial *trial); /* Accepts a zeroed trial. */
+
+/* --- The search (capacity_search.c) ----------------------------------------------------------- */
+
+/* Zeroed, it is about to try the world's own number of users. */
+struct capacity_search {
+    unsigned trial_count;
+    bool is_done;
+    uint64_t next_users;
+    struct capacity_verdict own;
+    uint64_t passed;                /* The most users with whom the server has kept up. */
+    struct capacity_verdict failed; /* The fewest with whom it has not; `users` is 0 until then. */
+};
+
+void capacity_search_record(struct capacity_search *search, const struct capacity_verdict *verdict);
+/* Returns `passed`, rounded down to two digits unless a setting makes it exact. */
+uint64_t capacity_search_get_limit(const struct capacity_search *search);
+/* Returns whether the limit and its cause are known. Otherwise `passed` is only a lower bound. */
+static inline bool capacity_search_has_limit(const struct capacity_search *search)
+{
+    return search->is_done && search->failed.users != 0;
+}
+
+/* Keeps two significant digits, because the rest of a limit is chance. */
+uint64_t capacity_round_down(uint64_t users);
+/* Returns the cause's name in files and in JSON. */
+const char *capacity_get_cause_name(enum capacity_cause cause);
+
+#endif
