@@ -106,16 +106,23 @@ static const struct edit of_database_callers[EDITS_MOST] = {
     {"maximumPoolSize", {"2", "10", "50", "200"}}, {"connectionTimeout", {"250ms", "2s", "30s"}},
     {"query_time", {"0s", "5ms", "20ms", "200ms"}}, {"maxThreads", {"4", "10", "50", "200", "1000"}}};
 #define OF_WEBSOCKETS {"maxConnections", {"1000", "8192", "30000", "60000", "unlimited"}}, \
-                      {"heap", {"256m", "512m", "1g", "3g", "6g"}},                        \
-                      {"maxThreads", {"4", "10", "50", "200", "1000"}}
+                      {"heap", {"256m", "512m", "1g", "3g", "6g"}}
+#define REQUEST_THREADS {"maxThreads", {"4", "10", "50", "200", "1000"}}
+#define INBOUND_THREADS {"inbound_threads", {"auto", "8", "32", "200"}}
+#define CHAT_STACKS {"stack", {"tomcat", "stomp", "webflux", "netty", "node"}}
 static const struct edit of_websocket_servers[EDITS_MOST] = {
-    OF_WEBSOCKETS, {"stack", {"tomcat", "webflux", "netty", "node"}},
+    OF_WEBSOCKETS, REQUEST_THREADS, CHAT_STACKS,
     {"external", {"0s", "20ms", "100ms", "500ms", "2s"}}, {"calls_optional", {"no", "yes"}},
     {"permessage-deflate", {"yes", "no"}}};
 static const struct edit of_websocket_database_callers[EDITS_MOST] = {
-    OF_WEBSOCKETS, {"maximumPoolSize", {"2", "10", "50", "200"}},
-    {"connectionTimeout", {"250ms", "2s", "30s"}}, {"query_time", {"0s", "5ms", "20ms", "200ms"}},
-    {"permessage-deflate", {"yes", "no"}}};
+    OF_WEBSOCKETS, REQUEST_THREADS, CHAT_STACKS, {"maximumPoolSize", {"2", "10", "50", "200"}},
+    {"query_time", {"0s", "5ms", "20ms", "200ms"}}, {"permessage-deflate", {"yes", "no"}}};
+static const struct edit of_stomp_servers[EDITS_MOST] = {
+    OF_WEBSOCKETS, INBOUND_THREADS, CHAT_STACKS, {"external", {"0s", "20ms", "100ms", "500ms", "2s"}},
+    {"broker_cache_limit", {"1024", "200000"}}, {"permessage-deflate", {"yes", "no"}}};
+static const struct edit of_stomp_database_callers[EDITS_MOST] = {
+    OF_WEBSOCKETS, INBOUND_THREADS, CHAT_STACKS, {"maximumPoolSize", {"2", "10", "50", "200"}},
+    {"query_time", {"0s", "5ms", "20ms", "200ms"}}, {"permessage-deflate", {"yes", "no"}}};
 /* clang-format on */
 
 static const struct edit *table_of(const struct world *world, uint32_t id)
@@ -124,6 +131,8 @@ static const struct edit *table_of(const struct world *world, uint32_t id)
         return of_readers;
     if (is_kind(world, id, KIND_WORKER) && !setting_is(world, id, "concurrency", "no"))
         return of_listeners;
+    if (is_kind(world, id, KIND_SERVER) && setting_is(world, id, "stack", "stomp"))
+        return database_called(world, id) ? of_stomp_database_callers : of_stomp_servers;
     if (is_kind(world, id, KIND_SERVER) && setting_is(world, id, "websocket", "yes"))
         return database_called(world, id) ? of_websocket_database_callers : of_websocket_servers;
     if (is_kind(world, id, KIND_SERVER) && database_called(world, id))

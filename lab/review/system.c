@@ -118,6 +118,13 @@ static void summary_write(const struct review *review, uint32_t id, struct revie
             has_database || (review_is_sql(world, other) && review_calls(review, id, other));
     if (review_has_threads(review, id) && !review_fact(review, id, FACT_JOBS, NULL))
         size_add(review, id, "maxThreads", TR("max threads", "최대 스레드"), to);
+    if (is_server && parameter_get(world, id, SERVER_STACK) == STACK_STOMP)
+        text_printf(to,
+                    review_unknown(review, review_name(review, id), "inbound_threads", NULL)
+                        ? TR("%sSTOMP with its own thread pool", "%sSTOMP, 자체 스레드 풀")
+                        : TR("%sSTOMP with 2 handler threads per core",
+                             "%sSTOMP, 코어당 핸들러 스레드 2개"),
+                    to->used ? ", " : "");
     if (has_database && review_fact(review, id, FACT_SPRING, NULL) &&
         !review_fact(review, id, FACT_OTHER_POOL, NULL))
         size_add(review, id, "maximumPoolSize", TR("pool", "커넥션 풀"), to);

@@ -87,6 +87,11 @@ static void growth_sample_memory(struct growth *growth, struct world *world, uin
         uint64_t heap = limits.of[WALL_HEAP].limit;
         if (heap < capacity && heap > limits.memory.heap_resident)
             reserved += heap - limits.memory.heap_resident;
+        /* The heap's own growth levels off, and would hide that of the compression buffers. */
+        if (id != owner && limits.memory.native && used < capacity &&
+            !container_setting(world, id, CONTAINER_MEMORY))
+            growth_record(growth, id, GROWTH_MEMORY, (int64_t)limits.memory.native,
+                          (int64_t)(limits.memory.native + capacity - used));
     }
     growth_record(growth, owner, GROWTH_MEMORY, (int64_t)(reserved < capacity ? reserved : used),
                   (int64_t)capacity);

@@ -9,10 +9,9 @@
 #define MIN_REQUESTS 10000 /* At the highest error rate that passes, ten of them would fail. */
 #define STUCK_NS     (5 * SECOND_NS)
 
-bool limit_allows_short_run(const struct limit_bench *bench, uint64_t load)
+bool short_run_is_possible(const struct limit_setup *setup, const struct world *world,
+                           uint64_t load)
 {
-    const struct limit_setup *setup = &bench->setup;
-    const struct world *world = limit_bench_world(bench);
     enum limit_unit unit = setup->raised.unit;
     bool is_traffic = unit == LIMIT_REQUESTS || unit == LIMIT_WRITES || unit == LIMIT_MESSAGES ||
                       unit == LIMIT_PEOPLE;
@@ -20,6 +19,11 @@ bool limit_allows_short_run(const struct limit_bench *bench, uint64_t load)
     bool is_steady = !setup->later.count && !world->shapes.count &&
                      !component_next(world, 0, KIND_HPA) && !component_next(world, 0, KIND_ASG);
     return load >= HIGH_LOAD && is_traffic && is_steady && !setup->goals.count;
+}
+
+bool limit_allows_short_run(const struct limit_bench *bench, uint64_t load)
+{
+    return short_run_is_possible(&bench->setup, limit_bench_world(bench), load);
 }
 
 bool limit_failure_is_overload(const struct goals_judged *judged)
@@ -87,15 +91,26 @@ void short_run_end_if_connections_stall(struct limit_worker *worker)
         worker->step.look(worker->session, world->now_ns - session_now(worker->settled.session),
                           verdict->notes);
     bool has_collapsed = connected * 2 <= worker->max_connected;
-    if ((!has_collapsed && world->now_ns - worker->grew_ns < STUCK_NS) ||
-        goals_left_out(world, client) * GOALS_FAIL_ONE_IN < users)
+    bool is_stuck = worker->step.short_ns && world->now_ns - worker->grew_ns >= STUCK_NS;
+    if ((!has_collapsed && !is_stuck) || goals_left_out(world, client) * GOALS_FAIL_ONE_IN < users)
         return;
     goals_fail(&verdict->judged, component_at(world, client), "connections", GOAL_LEFT_OUT,
                worker->max_connected, users);
     verdict->free_ports = (uint64_t)metric_by_name(world, client, "free_ports");
-    verdict->is_short = true;
+    /* A server that has dropped half of its users has failed, however their reconnect storm ends.
+     */
+    verdict->is_short = !has_collapsed;
+    verdict->plain_run_ns = worker->settled.lead_ns + worker->until_ns - worker->settled.loaded_ns;
     verdict->estimate = (uint64_t)worker->max_connected;
     worker->phase = PHASE_OVER;
+}
+
+bool short_run_has_lost_crowd(const struct limit_worker *worker)
+{
+    struct world *world = world_of(worker->session);
+    return worker->setup->raised.unit == LIMIT_PEOPLE &&
+           short_run_is_possible(worker->setup, world, worker->step.load) &&
+           clients_sum(world, goals_left_out) * 2 >= (int64_t)worker->step.load;
 }
 
 uint64_t short_run_estimate_limit(const struct limit_worker *worker)

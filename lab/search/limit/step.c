@@ -99,7 +99,7 @@ static bool ends_early(struct limit_worker *worker)
 {
     struct goals_judged *judged = &worker->verdict.judged;
     int64_t piled = piled_up(world_of(worker->session));
-    if (!piled && worker->verdict.counted_ns != SECOND_NS)
+    if (!piled && worker->verdict.counted_ns != SECOND_NS && !short_run_has_lost_crowd(worker))
         return false;
     goals_judge(&worker->count, worker->session, judged);
     if (worker->setup->goals.count)
@@ -308,7 +308,8 @@ static void branch(struct limit_worker *worker)
     (think_ns ? voices_return : voices_silence)(worker, worker->session);
     step_load_set(worker, worker->session, worker->step.load);
     worker->until_ns = world->now_ns + SETTLE_NS + connecting_ns(world, id);
-    if (raised->unit == LIMIT_PEOPLE && worker->step.short_ns)
+    if (raised->unit == LIMIT_PEOPLE &&
+        short_run_is_possible(worker->setup, world, worker->step.load))
         worker->check_ns = world->now_ns + SECOND_NS;
 }
 

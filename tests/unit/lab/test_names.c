@@ -56,7 +56,8 @@ static void every_listed_name_opens_its_item(void **state)
         model_home(&lab->model);
     }
     char **files = folder_names(OUTAGE_SOURCE_DIR "/lessons/experiments", &count);
-    assert_int_equal(experiments, count - 2); /* The other two are `order` and `skeleton`. */
+    assert_int_equal(experiments,
+                     count - 3); /* The others are `order`, `questions` and `skeleton`. */
     assert_true(experiments <= EXPERIMENTS_BUILT_IN_MAX);
     folder_names_free(files, count);
     close_lab(lab);
@@ -89,14 +90,13 @@ static void an_unknown_word_is_searched_for_but_a_path_is_not(void **state)
     assert_string_equal(strchr(output, '\n'), "\n");
 }
 
-static void the_template_passes_and_each_option_wins_a_column(void **state)
+static void the_template_passes_and_takes_a_number(void **state)
 {
     (void)state;
     assert_prints(0, "o new experiment a && o --lang ko new experiment b && o check",
                   "2 passed, 0 failed");
     assert_null(strstr(output, "warning"));
-    assert_prints(0, "o new experiment a && o explore a --tradeoffs | grep -c '^[15] s .*✓'",
-                  "\n2\n");
+    assert_prints(0, "o new experiment a && o explore a --tradeoffs rate=40", "saves 85 requests");
     assert_prints(2, "o new experiment plug", "already exists");
 }
 
@@ -127,7 +127,7 @@ int main(void)
         cmocka_unit_test(every_listed_name_opens_its_item),
         cmocka_unit_test(an_experiment_takes_no_name_from_anything_else),
         cmocka_unit_test(an_unknown_word_is_searched_for_but_a_path_is_not),
-        cmocka_unit_test(the_template_passes_and_each_option_wins_a_column),
+        cmocka_unit_test(the_template_passes_and_takes_a_number),
         cmocka_unit_test(a_search_result_opens_the_lesson_where_the_term_is),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -408,7 +408,9 @@ static void a_users_trade_off_table_passes_the_check_and_keeps_its_figures(void 
     struct where place = place_make();
     outage(&place, "check --lang en " AUTHORED_0_10_0 "timeout.lab", 0);
     assert_says("1 passed, 0 failed");
-    strcpy(wanted, shell(&place, "cat " AUTHORED_0_10_0 "timeout.txt"));
+    /* That release marked the best figure of each column, even in a row that had failed. */
+    strcpy(wanted,
+           shell(&place, "sed 's/✓ 977/  977/; s/✓ best/✓ good/' " AUTHORED_0_10_0 "timeout.txt"));
     outage(&place, "explore " AUTHORED_0_10_0 "timeout.lab --tradeoffs --lang en", 0);
     assert_string_equal(said, wanted);
     strcpy(wanted, shell(&place, "cat " AUTHORED_0_10_0 "timeout-compare.txt"));

@@ -129,7 +129,7 @@ static void open_in_view_take(struct compose *compose, const struct compose_serv
 {
     const char *key = "spring.jpa.open-in-view", *stack = variables_find(&given->values, "stack");
     const struct property *property = properties_find(&service->spring->properties, key);
-    if (!stack || strcmp(stack, "tomcat") != 0 ||
+    if (!stack || !import_has(stack, "tomcat|stomp") ||
         !spring_depends_on(service, "data-jpa|data.jpa") ||
         !spring_depends_on(service, SPRING_SERVLET_STARTERS "|starter-websocket|data-rest") ||
         property_has(service, key, "false") ||

@@ -53,6 +53,9 @@ enum spring_feature {
     FEATURE_LAZY_CONNECTION,  /* A transaction takes its connection only at its first query. */
     FEATURE_KAFKA_TRANSACTED, /* Sends wait for the database's commit. */
     FEATURE_RABBIT_TRANSACTED,
+    FEATURE_STOMP,
+    FEATURE_STOMP_INBOUND, /* The code configures the channel of incoming messages. */
+    FEATURE_OWN_POOL,      /* It sizes some thread pool. */
     FEATURES
 };
 

@@ -190,6 +190,23 @@ static void virtual_threads_take(struct compose *compose, const struct compose_s
     boot_setting_bypass(compose, service, "server.tomcat.threads.max-queue-capacity", NULL, bypass);
 }
 
+static void stack_take(struct compose *compose, const struct compose_service *service,
+                       struct given *given, bool is_reactive)
+{
+    const struct source_line *features = service->spring->app.features;
+    if (is_reactive || service->works || !features[FEATURE_STOMP].file) {
+        given_try(given, "stack", is_reactive ? "webflux" : "tomcat");
+        return;
+    }
+    given_try(given, "stack", "stomp");
+    import_fact(compose->import, "stack", NULL, features[FEATURE_STOMP], "%s",
+                "@EnableWebSocketMessageBroker");
+    if (features[FEATURE_STOMP_INBOUND].file && features[FEATURE_OWN_POOL].file)
+        import_unknown_fact(
+            compose->import, "inbound_threads", NULL, features[FEATURE_STOMP_INBOUND],
+            TR("the code may size this pool", "코드에서 풀 크기를 지정했을 수 있음"));
+}
+
 static void spring_take(struct compose *compose, const struct compose_service *service,
                         struct given *given, const struct runtime_needs *needs)
 {
@@ -204,7 +221,7 @@ static void spring_take(struct compose *compose, const struct compose_service *s
         boot_setting_find(compose, service, "spring.threads.virtual.enabled", NULL, NULL);
     bool has_virtual_threads =
         strcmp(properties_value(properties, virtual_threads, value), "true") == 0;
-    given_try(given, "stack", is_reactive ? "webflux" : "tomcat");
+    stack_take(compose, service, given, is_reactive);
     import_fact(compose->import, FACT_RUNTIME, NULL, service->source, "spring");
     import_flag(compose->import, FACT_SPRING);
     if (compose_lacks_endpoints(compose, service))

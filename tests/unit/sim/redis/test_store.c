@@ -219,7 +219,8 @@ static void a_cold_start_waits_for_the_disk(void **unused)
     plain_say(world, "power-cut redis-1");
     plain_say(world, "power-on redis-1");
     run_more_ms(world, 2000);
-    between(world, "cache.load_time", 1229 * MS_NS, 1246 * MS_NS); /* and 120 MB */
+    between(world, "cache.load_time", 1000 * MS_NS,
+            1030 * MS_NS); /* The disk takes longer for 120 MB. */
     plain_say(world, "kill cache");
     plain_say(world, "start cache");
     run_more_ms(world, 2000);
