@@ -32,6 +32,12 @@ class Agreement(unittest.TestCase):
     def test_sizes_agree_within_a_fifth(self) -> None:
         self.assertEqual(mismatches([119, 790], [100, 1000], close=True), ["b differs by more than 20%"])
 
+    def test_a_cpu_bound_time_agrees_within_a_factor(self) -> None:
+        self.assertEqual(mismatches([51, 2100], [100, 1000], factor=2), ["b differs by more than a factor of 2"])
+
+    def test_another_bottleneck_fails(self) -> None:
+        self.assertEqual(mismatches([1, 1], [1, 1], findings={"a": ("cpu", "cpu"), "b": ("cpu", "pool")}), ["b is `cpu` in the lab, but `pool`"])
+
     def test_an_outage_ends_on_both_sides_or_on_neither(self) -> None:
         self.assertEqual(mismatches([3, DOWN], [3, DOWN], close=True), [])
         self.assertEqual(mismatches([3, 30], [3, DOWN]), ["b recovers on only one side"])

@@ -6,7 +6,7 @@ import json
 import math
 import subprocess
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 
 from workspace import Workspace, expect
@@ -26,18 +26,26 @@ class Cell:
     text: str
     value: float | None
     script: str
+    failure: bool = False
+    # What limits a capacity, such as "threads".
+    cause: str = ""
 
 
 class Table:
     """The table of one experiment. The lab runs on first use."""
 
-    def __init__(self, program: Path, name: str) -> None:
+    def __init__(self, program: Path, name: str, arguments: tuple[str, ...] = ("--tradeoffs",)) -> None:
         self.program = program
         self.name = name
+        self.arguments = arguments
+
+    def ask(self, question: str, fields: dict[str, str]) -> "Table":
+        """Returns another table of the same experiment, with these numbers."""
+        return Table(self.program, self.name, ("--question", question, *(f"{name}={value}" for name, value in fields.items())))
 
     @functools.cached_property
     def _json(self) -> dict:
-        run = subprocess.run([self.program, "explore", self.name, "--tradeoffs", "--json", "--lang", "en"], capture_output=True, text=True)
+        run = subprocess.run([self.program, "explore", self.name, *self.arguments, "--json", "--lang", "en"], capture_output=True, text=True)
         expect(run.returncode == 0, f"the lab did not print the table of {self.name}: {run.stderr}")
         return json.loads(run.stdout)
 
@@ -53,7 +61,7 @@ class Table:
         expect(option in self.options and column in self.columns, f"the table of {self.name} has no cell {option}:{column}")
         cell = self._json["options"][self.options.index(option)]["cells"][self.columns.index(column)]
         value = None if cell["text"] == "-" else cell["value"]
-        return Cell(cell["text"], DOWN if cell["down"] else value, cell["script"])
+        return Cell(cell["text"], DOWN if cell["down"] else value, cell["script"], cell["failure"], cell.get("cause", ""))
 
 
 @dataclass(frozen=True)
@@ -70,6 +78,13 @@ class Measured:
     # A scaled-down comparison runs the cells' scripts at its own scale, and passes those results in place of the table's.
     lab: dict[str, float] | None = None
     note: str = ""
+    # A `close` figure may differ by this share of the real one. With `factor`, it may be so many times as large or small instead.
+    tolerance: float = TOLERANCE
+    factor: float | None = None
+    # Single measurements of CPU time vary too much between two runs to rank options that are close.
+    ranked: bool = True
+    # The lab's and the real verdict or bottleneck of each option, which must be the same.
+    findings: dict[str, tuple[str, str]] = field(default_factory=dict)
 
 
 def lab_figures(table: Table, measured: Measured) -> dict[str, float]:
@@ -94,9 +109,13 @@ def find_mismatches(lab: dict[str, float], measured: Measured) -> list[str]:
     for option in lab:
         if (lab[option] == DOWN) != (real[option] == DOWN):
             mismatches.append(f"{option} recovers on only one side")
-        elif measured.close and lab[option] != DOWN and abs(lab[option] - real[option]) > max(measured.noise, TOLERANCE * real[option]):
-            mismatches.append(f"{option} differs by more than {TOLERANCE:.0%}")
-    for first, second in itertools.permutations(lab, 2):
+        elif measured.factor:
+            if max(lab[option], real[option]) > measured.factor * min(lab[option], real[option]):
+                mismatches.append(f"{option} differs by more than a factor of {measured.factor:g}")
+        elif measured.close and lab[option] != DOWN and abs(lab[option] - real[option]) > max(measured.noise, measured.tolerance * real[option]):
+            mismatches.append(f"{option} differs by more than {measured.tolerance:.0%}")
+    mismatches += [f"{option} is `{in_lab}` in the lab, but `{in_real}`" for option, (in_lab, in_real) in measured.findings.items() if in_lab != in_real]
+    for first, second in itertools.permutations(lab if measured.ranked else [], 2):
         in_lab, in_real = (lead(side[first], side[second], measured.noise) for side in (lab, real))
         # Half of the margin confirms a lead, so that leads of 21% and 19% do not contradict each other.
         if max(in_lab, in_real) > 1 and min(in_lab, in_real) < 0.5:

@@ -97,30 +97,63 @@ static void report_setting_change_latency(const struct change *change)
     keep_goal(work, median(tables), "s", AT_MOST, change->table_goal_s);
 }
 
-/* A key is read between two frames, so the longest frame is the longest that one can wait. */
-static void report_tradeoffs_latency(const char *experiment, double goal_s)
+struct question {
+    const char *experiment, *words[6];
+    double first_column_goal_s, table_goal_s;
+};
+
+static bool has_first_column(void)
 {
-    double tables[ROUNDS], longest_frames[ROUNDS] = {0};
-    char work[160];
+    struct tradeoffs_report report;
+    tradeoffs_make_report(&report, explore_get_state(&model), LANGUAGE_EN);
+    for (int i = 0; i < report.table->option_count; i++)
+        if (!report.figures[i][0].row)
+            return false;
+    return true;
+}
+
+static void open_question(const struct question *question)
+{
+    struct explore_request request = {.name = question->experiment, .words = question->words};
+    while (question->words[request.word_count])
+        request.word_count++;
+    if (!explore_open_from_request(&model, &request))
+        exit(1);
+    tradeoffs_open_question(&model, questions_find_selected(explore_get_state(&model)->experiment));
+}
+
+/* A key is read between two frames, so the longest frame is the longest that one can wait. */
+static void report_tradeoffs_latency(const struct question *question)
+{
+    double tables[ROUNDS], first_columns[ROUNDS] = {0}, longest_frames[ROUNDS] = {0};
+    char name[128] = "", work[160];
+    struct text text = TEXT(name);
+    text_add(&text, question->experiment);
+    for (const char *const *word = question->words; *word; word++)
+        text_printf(&text, " %s", *word);
     for (int i = 0; i < ROUNDS; i++) {
-        open_changed_experiment(&(struct change){.experiment = experiment});
         double start_s = clock_seconds();
-        tradeoffs_open(&model);
+        open_question(question);
         while (explore_is_computing(explore_get_state(&model))) {
             double frame_s = clock_seconds();
             play_frame(FRAME_S);
             double took_s = clock_seconds() - frame_s;
             if (took_s > longest_frames[i])
                 longest_frames[i] = took_s;
+            if (first_columns[i] == 0 && has_first_column())
+                first_columns[i] = clock_seconds() - start_s;
             if (took_s < FRAME_S)
                 usleep((useconds_t)((FRAME_S - took_s) * 1e6));
         }
         tables[i] = clock_seconds() - start_s;
     }
-    snprintf(work, sizeof work, "Trade-off table: %s", experiment);
-    printf("%-56s complete %.2f s, longest frame %.0f ms\n", work, median(tables),
-           median(longest_frames) * 1e3);
-    keep_goal(work, median(tables), "s", AT_MOST, goal_s);
+    printf("%s: first column %.2f s, complete %.2f s, longest frame %.0f ms\n", name,
+           median(first_columns), median(tables), median(longest_frames) * 1e3);
+    snprintf(work, sizeof work, "Trade-off table: %s", name);
+    keep_goal(work, median(tables), "s", AT_MOST, question->table_goal_s);
+    snprintf(work, sizeof work, "Verdicts: %s", name);
+    if (question->first_column_goal_s > 0)
+        keep_goal(work, median(first_columns), "s", AT_MOST, question->first_column_goal_s);
 }
 
 struct live_cost {
@@ -195,6 +228,15 @@ int main(void)
         {"websocket", {NULL}, "activity", 1, 0.5},
         {"websocket", {"users=60k", "memory=8g"}, "limit", 2, 3},
         {"websocket", {"limit=none"}, "users", 5, 3}};
+    static const struct question questions[] = {
+        {"persistence", .table_goal_s = 1},
+        {"replication", .table_goal_s = 1},
+        {"keep-alive", {"question=reuse"}, .table_goal_s = 1},
+        {"websocket", .table_goal_s = 3},
+        {"spof", .table_goal_s = 1},
+        {"websocket", {"question=chat", "online=30000", "ram=8GiB"}, 2, 15},
+        {"websocket", {"question=chat", "online=30000", "cores=4", "ram=8GiB", "every=60s"}, 2, 15},
+        {"persistence", {"question=size", "data=8GB", "writes=3000", "ram=12GiB"}, 0, 5}};
     model_init(&model, screens, LANGUAGE_EN);
     if (!canvas_init(&canvas, 40, 120))
         return 1;
@@ -204,11 +246,8 @@ int main(void)
     report_live_run("keep-alive", "traffic=load", 'n');
     report_live_run("websocket", NULL, 'x');
     report_live_run("spof", NULL, '2');
-    report_tradeoffs_latency("persistence", 1);
-    report_tradeoffs_latency("replication", 1);
-    report_tradeoffs_latency("keep-alive", 1);
-    report_tradeoffs_latency("websocket", 3);
-    report_tradeoffs_latency("spof", 1);
+    for (size_t i = 0; i < sizeof questions / sizeof *questions; i++)
+        report_tradeoffs_latency(&questions[i]);
 
     for (size_t i = 0; i < sizeof changes / sizeof *changes; i++)
         report_setting_change_latency(&changes[i]);

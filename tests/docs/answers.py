@@ -5,6 +5,7 @@ Everything after a page's marker is generated, and OUTAGE_GOLDEN=update writes i
 """
 import difflib
 import os
+import re
 import subprocess
 import sys
 from pathlib import Path
@@ -14,11 +15,17 @@ PAGES = {"en": "docs/answers.md", "ko": "docs/answers.ko.md"}
 MARKER = "<!-- tests/docs/answers.py generates the rest of this page. -->\n"
 
 
+def list_questions(experiment: str) -> list[str]:
+    source = (ROOT / f"lessons/experiments/{experiment}.lab").read_text()
+    return [name or "main" for name in re.findall(r"(?m)^tradeoffs (?:question|include) ([a-z-]*)", source)]
+
+
 def print_tables(outage: str, language: str) -> str:
     names = [line for line in (ROOT / "lessons/experiments/order").read_text().splitlines() if line and not line.startswith("#")]
     # A developer's own page address would otherwise end up in the links.
     environment = {key: value for key, value in os.environ.items() if not key.startswith("OUTAGE_")}
-    commands = ([outage, "--lang", language, "explore", name, "--tradeoffs", "--markdown"] for name in names)
+    commands = ([outage, "--lang", language, "explore", name, "--question", question, "--markdown"]
+                for name in names for question in list_questions(name))
     return "".join("\n" + subprocess.check_output(command, encoding="utf-8", env=environment) for command in commands)
 
 

@@ -54,7 +54,6 @@ struct capacity_verdict {
 
 struct capacity_trial {
     struct session *session; /* The caller opens and closes it. */
-    uint64_t soak_ns;        /* Unless it is 0, the users chat for so long. A test may set it. */
     struct capacity_verdict verdict;
 
     enum { CAPACITY_CONNECTING, CAPACITY_WARMING, CAPACITY_COUNTING, CAPACITY_JUDGED } phase;

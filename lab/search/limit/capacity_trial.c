@@ -57,8 +57,6 @@ static uint64_t choose_window_ns(const struct capacity_trial *trial)
 {
     const double deliveries = get_deliveries_per_second(trial), second = (double)SECOND_NS;
     uint64_t full_ns = get_full_window_ns(trial);
-    if (trial->soak_ns)
-        return trial->soak_ns;
     if (deliveries * (double)full_ns / second <= MAX_FULL_DELIVERIES)
         return full_ns;
     uint64_t sample_ns =
@@ -204,8 +202,7 @@ static bool judge_counted_window(struct capacity_trial *trial, bool has_piled_up
     if (judged.count)
         return conclude_trial(trial, CAPACITY_TOO_SLOW, cause,
                               estimate < users ? estimate : users * LATENCY_MARGIN);
-    if (!trial->soak_ns &&
-        (!has_headroom || (double)judged.p99_ns > LATENCY_MARGIN * (double)GOALS_P99_NS))
+    if (!has_headroom || (double)judged.p99_ns > LATENCY_MARGIN * (double)GOALS_P99_NS)
         return conclude_trial(trial, CAPACITY_NO_HEADROOM, cause, estimate);
     if ((double)max_connections <= estimate)
         return conclude_trial(trial, CAPACITY_KEEPS_UP, CAPACITY_CONNECTIONS,

@@ -6,7 +6,7 @@ from cell_script import Script, quantity
 from distant_link import DistantLink
 from lab_runs import run_script
 from spring_programs import QUICK_START, WEBFLUX_JARS, SpringProgram
-from tradeoff_table import Measured, Table, comparison
+from tradeoff_table import Measured, Table, comparison, unmeasured
 from web_servers import start_nginx
 from workspace import LOOPBACK, Workspace, expect_equal
 
@@ -68,3 +68,6 @@ def times_and_failures(workspace: Workspace, table: Table) -> list[Measured]:
 
     times = [Measured(column, medians(column, "total_ms"), "ms", close=True) for column in ("total", "paused")]
     return [*times, Measured("failed", medians("failed", "failed"), close=True)]
+
+
+unmeasured("keep-alive", "ports", "tests/worlds compares the ports in TIME_WAIT with measurements of Linux")

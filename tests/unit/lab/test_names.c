@@ -96,7 +96,7 @@ static void the_template_passes_and_takes_a_number(void **state)
     assert_prints(0, "o new experiment a && o --lang ko new experiment b && o check",
                   "2 passed, 0 failed");
     assert_null(strstr(output, "warning"));
-    assert_prints(0, "o new experiment a && o explore a --tradeoffs rate=40", "saves 85 requests");
+    assert_prints(0, "o new experiment a && o explore a --tradeoffs rate=40", "saves 87 requests");
     assert_prints(2, "o new experiment plug", "already exists");
 }
 

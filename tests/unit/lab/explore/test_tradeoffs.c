@@ -56,7 +56,8 @@ static void keys_work_while_the_cells_are_pending(void **state)
     wait_for_result(lab);
     assert_shows(lab, "With ten threads, 137 requests fail.");
     assert_shows(lab, "[ × 137 ]");
-    assert_shows(lab, "✓ over 1,154");
+    assert_shows(lab, "over 1,154");
+    assert_hides(lab, "✓"); /* Both rows have a failure. */
     assert_shows(lab, "× down");
     assert_false(update_wants_frames(&lab->model));
     type(lab, "Y");
@@ -88,16 +89,20 @@ static void a_cell_opens_its_run_and_escape_returns(void **state)
     close_lab(lab);
 }
 
-static void a_phone_opens_the_tapped_option(void **state)
+static void a_phone_shows_one_column_for_all_options(void **state)
 {
     struct lab *lab = open_experiment(THREADS_FILE, LANGUAGE_EN, 44, 40);
     (void)state;
     page_click_on(lab, "Trade-offs");
     wait_for_result(lab);
     assert_hides(lab, "limit: threads");
-    page_click_on(lab, "Ten threads");
+    assert_shows(lab, "× 137");
+    page_click_on(lab, "Failed with a slow API");
     assert_shows(lab, "limit: threads");
-    page_click_on(lab, "Crash");
+    assert_shows(lab, "over 1,154");
+    page_click_on(lab, "Served in a surge");
+    page_click_on(lab, "Ten threads");
+    page_click_on(lab, "Watch this run");
     assert_int_equal(get_explore(lab)->position.plan.faults[0].action, 1);
     close_lab(lab);
 }
@@ -110,6 +115,8 @@ static void the_longest_labels_are_never_cut(void **state)
     edit_threads_file(&TEXT(source), "\"Crash\"", "\"WWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWW\"");
     struct lab *lab = open_experiment_text(source, 80, 24);
     open_table(lab);
+    press(lab, KEY_CODE_RIGHT);
+    press(lab, KEY_CODE_RIGHT);
     for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
         page_resize(lab, sizes[i][0], sizes[i][1]);
         page_assert_nothing_cut(lab);
@@ -150,16 +157,15 @@ static void a_fault_hits_the_frame_on_the_screen(void **state)
 
 static void a_link_and_home_open_the_table(void **state)
 {
-    static const char link[] = "#explore=keep-alive&step=tradeoffs";
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
     char address[LINE_BYTES] = "";
     (void)state;
     type(lab, "kkk]");
     assert_true(location_address_add(&TEXT(address), &lab->model));
-    assert_string_equal(address, link);
+    assert_string_equal(address, "#explore=keep-alive,question=reuse&step=tradeoffs");
     press(lab, KEY_CODE_ESCAPE);
     assert_false(tradeoffs_is_shown(&lab->model));
-    assert_true(open_link(lab, link));
+    assert_true(open_link(lab, "#explore=keep-alive&step=tradeoffs"));
     assert_true(tradeoffs_is_shown(&lab->model));
     close_lab(lab);
 }
@@ -213,7 +219,16 @@ static void a_mistake_gets_its_line_and_cause(void **state)
         {"usual users.latency_p99", "usual users.speed", "speed"},
         {"x@1s", "x@1s x@2s", "cannot happen with the option `few`"},
         {"{few:slow}", "{few:fast}", "no cell `few:fast`"},
-        {"tradeoffs answer", "tradeoffs column fifth", "4"},
+        {"tradeoffs answer", "tradeoffs answer if=\"few:slow wins\"", "`few:slow wins`"},
+        {"tradeoffs answer", "tradeoffs answer if=\"few:slow < few:usual\"", "usual"},
+        {"tradeoffs answer", "tradeoffs recommend if=\"few:slow fails\"", "without if="},
+        {"tradeoffs expect few:crash", "tradeoffs question \"Again?\" #", "appears twice"},
+        {"tradeoffs expect few:crash", "tradeoffs include up ../a.lab #", "cannot be included"},
+        {"tradeoffs expect few:crash", "tradeoffs include other missing.lab #", "missing.lab"},
+        {"\"Usual p99\" before", "\"Usual p99\" capacity", "cannot have a fault"},
+        {"seed 3", "field rate \"Rate\" 5/s 6/s..9/s", "inside the range"},
+        {"seed 3", "field Rate \"Rate\" 5 1..9", "cannot name a field"},
+        {"seed 3", " field rate \"Rate\" 5 1..9", "cannot be indented"},
         {"tradeoffs answer", "control late", "move it above line"},
         {"many:slow <", "many:slow >", "found 0, 137"},
         {"< few:slow", "< few:usual", "usual"},
@@ -239,7 +254,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(keys_work_while_the_cells_are_pending),
         cmocka_unit_test(a_cell_opens_its_run_and_escape_returns),
-        cmocka_unit_test(a_phone_opens_the_tapped_option),
+        cmocka_unit_test(a_phone_shows_one_column_for_all_options),
         cmocka_unit_test(the_longest_labels_are_never_cut),
         cmocka_unit_test(enter_walks_through_the_scenes_to_the_table),
         cmocka_unit_test(a_fault_hits_the_frame_on_the_screen),

@@ -1,0 +1,169 @@
+/* Fields: the numbers that people type, and the expressions that put them into a script. */
+#include "lab/session/language/script_fields.h"
+#include "lab/session/session.h"
+#include "tests/unit/fixtures/plain_world.h"
+
+#define FIELD_LINES                                                                                \
+    "field online \"Users\" ko=\"사용자\" 5000 1..200000\n"                                     \
+    "field ram \"RAM\" 4GiB 512MiB..64GiB\n"                                                       \
+    "field every \"Interval\" 10s 1ms..600s\n"                                                     \
+    "field writes \"Writes\" 1000/s 1/s..50000/s\n"                                                \
+    "field disk \"Disk\" 125MB/s 50MB/s..5GB/s\n"
+
+enum { ONLINE, RAM, EVERY, WRITES, DISK };
+
+static struct script_fields read_fields(void)
+{
+    struct script_fields fields;
+    assert_true(script_fields_read(&fields, FIELD_LINES, strlen(FIELD_LINES), &(struct error){0}));
+    return fields;
+}
+
+static void a_field_accepts_what_people_type(void **state)
+{
+    static const struct {
+        int field;
+        const char *typed, *shown;
+    } inputs[] = {{ONLINE, "30,000", "30,000"},  {ONLINE, "30k", "30,000"},
+                  {ONLINE, "3만", "30,000"},     {ONLINE, " 1.5만 명 ", "15,000"},
+                  {RAM, "8GB", "8 GB"},          {RAM, "8 GiB", "8 GiB"},
+                  {RAM, "8", "8 GiB"},           {RAM, "8gib", "8 GiB"},
+                  {RAM, "1.5기가", "1.5 GB"},    {RAM, "1536MiB", "1.5 GiB"},
+                  {EVERY, "1분", "60 s"},        {EVERY, "250 ms", "250 ms"},
+                  {WRITES, "3000/s", "3,000/s"}, {WRITES, "3k", "3,000/s"},
+                  {DISK, "1 GB/s", "1 GB/s"},    {DISK, "250", "250 MB/s"}};
+    (void)state;
+    for (size_t i = 0; i < sizeof inputs / sizeof *inputs; i++) {
+        struct script_field field = read_fields().items[inputs[i].field];
+        char shown[64] = "";
+        if (!script_field_parse(&field, inputs[i].typed, LANGUAGE_EN, &(struct error){0}))
+            fail_msg("`%s` was refused", inputs[i].typed);
+        script_field_append_value(&TEXT(shown), &field, LANGUAGE_EN);
+        assert_string_equal(shown, inputs[i].shown);
+    }
+}
+
+static void a_wrong_value_names_the_range_and_changes_nothing(void **state)
+{
+    static const char *const inputs[] = {"0",   "200001", "1.5", "many", "-3",
+                                         "8GB", "3 4",    "",    "1e99", "99999999999999999999999"};
+    (void)state;
+    for (size_t i = 0; i < sizeof inputs / sizeof *inputs; i++) {
+        struct script_field field = read_fields().items[ONLINE];
+        char message[256] = "";
+        struct error error;
+        if (script_field_parse(&field, inputs[i], LANGUAGE_EN, &error))
+            fail_msg("`%s` was accepted", inputs[i]);
+        error_add(&TEXT(message), &error, LANGUAGE_EN);
+        assert_string_equal(message, "Users takes a number from 1 to 200,000");
+        assert_int_equal(field.value, 5000);
+    }
+}
+
+static void a_link_gives_back_any_value(void **state)
+{
+    struct stream random = stream_of(1, "fields", "values");
+    (void)state;
+    for (int round = 0; round < 2000; round++) {
+        struct script_fields fields = read_fields();
+        struct script_field *field = &fields.items[round % fields.count], again = *field;
+        char link[128] = "";
+        field->value =
+            field->min + (int64_t)stream_below(&random, (uint64_t)(field->max - field->min));
+        script_fields_append_changes(&TEXT(link), &fields, ',');
+        if (link[0])
+            assert_true(
+                script_field_parse(&again, strchr(link, '=') + 1, LANGUAGE_EN, &(struct error){0}));
+        assert_int_equal(again.value, field->value);
+    }
+}
+
+static void an_expression_keeps_its_unit(void **state)
+{
+    static const char *const cases[][2] = {{"heap=${ram / 4}", "heap=1GiB"},
+                                           {"${1 / every}", "0.1/s"},
+                                           {"${online / every}", "500/s"},
+                                           {"${writes * 5s}", "5000"},
+                                           {"${disk * 1s}", "125MB"},
+                                           {"${max(32, online / 3)}", "1666"},
+                                           {"${2s - (every + 0s) / 200}", "1.95s"},
+                                           {"a # ${none}", "a # ${none}"},
+                                           {"\"# ${online}\"", "\"# 5000\""}};
+    const struct script_fields fields = read_fields();
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        char *expanded =
+            script_fields_expand(&fields, cases[i][0], strlen(cases[i][0]), &(struct error){0});
+        assert_non_null(expanded);
+        assert_string_equal(expanded, cases[i][1]);
+        free(expanded);
+    }
+}
+
+static void a_wrong_expression_has_its_place(void **state)
+{
+    static const char *const lines[] = {
+        "\nx ${users}",     "\nx ${ram + every}", "\nx ${1 / 0}", "\nx ${1s - every}",
+        "\nx ${ram * ram}", "\nx ${online",       "\nx ${}",      "\nx ${((((((((((((((((((((1}"};
+    const struct script_fields fields = read_fields();
+    (void)state;
+    for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
+        struct error error = {0};
+        assert_null(script_fields_expand(&fields, lines[i], strlen(lines[i]), &error));
+        assert_int_equal(error.line, 2);
+        assert_int_equal(error.column, 3);
+    }
+}
+
+static struct session *build_session(const char *script)
+{
+    struct session *session =
+        session_open(script, strlen(script), &(struct session_options){0}, &(struct error){0});
+    assert_non_null(session);
+    assert_int_not_equal(session_build(session), SESSION_FAILED);
+    return session;
+}
+
+static void a_plain_run_uses_the_defaults(void **state)
+{
+    struct session *session = build_session(FIELD_LINES "machine a ram=${ram * 2}\n");
+    struct world *world = session_variant(session, 0)->world;
+    (void)state;
+    assert_int_equal(parameter_get(world, component_find(world, "a"),
+                                   (unsigned)parameter_find(catalog[KIND_MACHINE], "ram")),
+                     UINT64_C(8) << 30);
+    session_close(session);
+    session_close(build_session("world \"A file without fields keeps its ${text}\"\n"));
+}
+
+static void a_second_peak_keeps_that_of_a_later_component(void **state)
+{
+    struct session *session = build_session("machine a\n");
+    struct value peak, now;
+    (void)state;
+    assert_true(session_line(session, "add store cache on a save=\"1 1\"", &(struct error){0}));
+    assert_true(session_line(session, "add client app on a to=cache op=set rate=100/s count=100",
+                             &(struct error){0}));
+    session_figure(session, "cache.at_risk_power.peak", &peak);
+    session_figure(session, "a.ram_used.peak", &peak);
+    session_advance(session, 5 * SECOND_NS, 0);
+    assert_true(session_figure(session, "cache.at_risk_power.peak", &peak));
+    assert_true(session_figure(session, "cache.at_risk_power", &now));
+    assert_int_equal(now.number, 0);
+    assert_in_range(peak.number, 50, 100);
+    session_close(session);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_field_accepts_what_people_type),
+        cmocka_unit_test(a_wrong_value_names_the_range_and_changes_nothing),
+        cmocka_unit_test(a_link_gives_back_any_value),
+        cmocka_unit_test(an_expression_keeps_its_unit),
+        cmocka_unit_test(a_wrong_expression_has_its_place),
+        cmocka_unit_test(a_plain_run_uses_the_defaults),
+        cmocka_unit_test(a_second_peak_keeps_that_of_a_later_component),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,207 @@
+/* Several questions in one experiment, typed numbers, and the sentences that follow the cells. */
+#include "lab/app/explore/tradeoffs/view.h"
+#include "lab/bridge.h"
+#include "tests/unit/fixtures/explore_fixture.h"
+
+/* Ten threads serve 200 requests a second, and fifty serve 1,000. */
+#define TWO_QUESTIONS                                                                              \
+    "field rate \"Requests\" 100/s 10/s..2000/s\n"                                                 \
+    "field wait \"API call\" 50ms 1ms..500ms\n"                                                    \
+    "machine app-1 cores=8\n"                                                                      \
+    "machine users-1\n"                                                                            \
+    "add server web on app-1 maxThreads=10 service=0.1ms external=${wait}\n"                       \
+    "add client users on users-1 to=web op=http rate=${rate} connections=2000 timeout=0.6s\n"      \
+    "control threads \"Threads\"\n"                                                                \
+    "value few \"10\" real=\"threads.max=10\"\n"                                                   \
+    "value many \"50\" real=\"threads.max=50\" set web maxThreads=50\n"                            \
+    "control cores \"Cores\"\n"                                                                    \
+    "value eight \"8\"\n"                                                                          \
+    "value one \"1\" set app-1 cores=1\n"                                                          \
+    "measure users.failed \"Failed\"\n"                                                            \
+    "settle 2s\n"                                                                                  \
+    "tradeoffs question threads \"How many threads?\"\n"                                           \
+    "tradeoffs option few \"Ten threads\" threads=few\n"                                           \
+    "tradeoffs suits \"A fast API\"\n"                                                             \
+    "tradeoffs option many \"Fifty threads\" threads=many\n"                                       \
+    "tradeoffs suits \"A slow API\"\n"                                                             \
+    "tradeoffs column failed users.failed \"Failed at {rate}\" red=\"users.failed > 0\"\n"         \
+    "tradeoffs recommend if=\"few:failed passes\" \"Keep ten threads.\"\n"                         \
+    "tradeoffs recommend if=\"many:failed == 0\" \"Use fifty. Ten fail {few:failed} times.\"\n"    \
+    "tradeoffs recommend \"Neither is enough for {rate}.\"\n"                                      \
+    "tradeoffs warning \"Threads also need connections.\"\n"                                       \
+    "tradeoffs caveat \"This was not checked.\"\n"                                                 \
+    "tradeoffs question cores \"How many cores?\" tab=cores\n"                                     \
+    "tradeoffs option eight \"Eight cores\" cores=eight\n"                                         \
+    "tradeoffs suits \"Computing\"\n"                                                              \
+    "tradeoffs option one \"One core\" cores=one\n"                                                \
+    "tradeoffs suits \"Waiting\"\n"                                                                \
+    "tradeoffs column failed users.failed \"Failed\"\n"                                            \
+    "tradeoffs recommend \"Use one core.\"\n"
+
+static struct lab *open_two_questions(int columns, int rows)
+{
+    struct lab *lab = open_experiment_text(TWO_QUESTIONS, columns, rows);
+    type(lab, "]");
+    return lab;
+}
+
+static void enter_number(struct lab *lab, const char *text)
+{
+    type(lab, "e");
+    type(lab, text);
+    press(lab, KEY_CODE_ENTER);
+}
+
+static void assert_address(struct lab *lab, const char *expected)
+{
+    char address[LINE_BYTES] = "";
+    assert_true(location_address_add(&TEXT(address), &lab->model));
+    assert_string_equal(address, expected);
+}
+
+static void the_recommendation_waits_for_its_cells_and_follows_them(void **state)
+{
+    struct lab *lab = open_two_questions(80, 24);
+    (void)state;
+    assert_shows(lab, "Simulating...");
+    assert_shows(lab, "Watch out: Threads also need connections.");
+    finish_frame(lab);
+    assert_shows(lab, "Keep ten threads.");
+    enter_number(lab, "500");
+    assert_hides(lab, "Keep ten threads.");
+    finish_frame(lab);
+    assert_shows(lab, "Use fifty. Ten fail ");
+    assert_shows(lab, "✓ 0");
+    enter_number(lab, "2k");
+    finish_frame(lab);
+    assert_shows(lab, "Neither is enough for 2,000/s.");
+    assert_hides(lab, "✓");
+    type(lab, "Y");
+    assert_non_null(strstr(lab->model.answer, "Requests: 2,000/s"));
+    assert_non_null(strstr(lab->model.answer, "**Watch out:** Threads also need connections."));
+    assert_non_null(strstr(lab->model.answer, "' rate=2000 --tradeoffs"));
+    close_lab(lab);
+}
+
+static void a_wrong_number_stays_in_its_field_and_escape_restores_all(void **state)
+{
+    struct lab *lab = open_two_questions(120, 40);
+    (void)state;
+    type(lab, "e300");
+    press(lab, KEY_CODE_TAB);
+    assert_shows(lab, "at 300/s");
+    type(lab, "1 min");
+    press(lab, KEY_CODE_ENTER);
+    assert_shows(lab, "API call takes a number from 1 ms to 500 ms");
+    assert_true(tradeoffs_is_editing(&lab->model));
+    press(lab, KEY_CODE_ESCAPE);
+    assert_shows(lab, "at 100/s");
+    enter_number(lab, "300");
+    type(lab, "eR");
+    assert_shows(lab, "at 100/s");
+    close_lab(lab);
+}
+
+static void a_phone_edits_the_tapped_field(void **state)
+{
+    struct lab *lab = open_two_questions(40, 28);
+    (void)state;
+    page_click_on(lab, "API call");
+    type(lab, "200");
+    page_click_on(lab, "Done");
+    finish_frame(lab);
+    assert_shows(lab, "200 ms");
+    assert_shows(lab, "Use fifty.");
+    page_assert_nothing_cut(lab);
+    close_lab(lab);
+}
+
+static void the_key_opens_the_fitting_question_and_then_the_next(void **state)
+{
+    struct lab *lab = open_two_questions(80, 24);
+    (void)state;
+    enter_number(lab, "50");
+    type(lab, "[");
+    press(lab, KEY_CODE_RIGHT);
+    type(lab, "]");
+    assert_shows(lab, "How many cores?");
+    assert_shows(lab, "50/s");
+    type(lab, "]ji");
+    assert_shows(lab, "threads.max=50");
+    assert_shows(lab, "This was not checked.");
+    close_lab(lab);
+}
+
+static void an_included_question_carries_its_numbers_and_returns_to_its_parent(void **state)
+{
+    struct lab *lab = page_open(LANGUAGE_KO, 80, 24);
+    (void)state;
+    assert_true(open_link(lab, "#explore=persistence,persistence=aof"));
+    type(lab, "]]");
+    enter_number(lab, "100MB");
+    assert_address(lab, "#explore=persistence,question=size,data=100MB&step=tradeoffs");
+    press(lab, KEY_CODE_ENTER);
+    page_wait(lab, SECOND_NS);
+    assert_shows(lab, "최대 RAM");
+    assert_false(tradeoffs_is_shown(&lab->model));
+    assert_address(lab, "#explore=persistence,question=size,data=100MB");
+    press(lab, KEY_CODE_ESCAPE);
+    type(lab, "[");
+    assert_address(lab, "#explore=persistence,persistence=aof");
+    type(lab, "]]");
+    assert_shows(lab, "100 MB");
+    assert_true(open_link(lab, "#explore=persistence,question=size,ram=1GiB&step=tradeoffs"));
+    finish_frame(lab);
+    assert_shows(lab, "RAM이 더 큰 서버를 쓰거나");
+    assert_false(open_link(lab, "#explore=persistence,question=size,ram=1TB&step=tradeoffs"));
+    assert_false(open_link(lab, "#explore=persistence,question=cost"));
+    close_lab(lab);
+}
+
+static void chat_verdicts_come_before_the_limits(void **state)
+{
+    struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
+    (void)state;
+    assert_true(open_link(lab, "#explore=websocket,question=chat,online=200,every=1s,write=40ms,"
+                               "room=2&step=tradeoffs"));
+    while (!shows(lab, "give the server more handler threads") && update_work(&lab->model))
+        continue;
+    assert_shows(lab, "× messages pile up");
+    assert_true(explore_is_computing(explore_get_state(&lab->model)));
+    finish_frame(lab);
+    assert_shows(lab, "(threads)");
+    assert_shows(lab, "(DB pool)");
+    assert_hides(lab, "(measuring)");
+    close_lab(lab);
+}
+
+static void released_links_open_the_released_table(void **state)
+{
+    struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
+    (void)state;
+    assert_true(open_link(lab, "#explore=websocket&step=tradeoffs"));
+    assert_shows(lab, "Tomcat or WebFlux?");
+    assert_address(lab, "#explore=websocket&step=tradeoffs");
+    assert_true(open_link(lab, "#explore=websocket"));
+    type(lab, "]");
+    assert_shows(lab, "How many chat users");
+    assert_true(open_link(lab, "#9"));
+    flow_resume(&lab->model, STEP_WORK);
+    assert_shows(lab, "How many chat users");
+    assert_hides(lab, "next question");
+    close_lab(lab);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_recommendation_waits_for_its_cells_and_follows_them),
+        cmocka_unit_test(a_wrong_number_stays_in_its_field_and_escape_restores_all),
+        cmocka_unit_test(a_phone_edits_the_tapped_field),
+        cmocka_unit_test(the_key_opens_the_fitting_question_and_then_the_next),
+        cmocka_unit_test(an_included_question_carries_its_numbers_and_returns_to_its_parent),
+        cmocka_unit_test(chat_verdicts_come_before_the_limits),
+        cmocka_unit_test(released_links_open_the_released_table),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,184 @@
+/* A counted dataset behaves like the same keys would if they were stored. */
+#include "tests/unit/fixtures/plain_world.h"
+
+#define SEEDS 12
+
+static void say(struct world *world, const char *format, ...) __attribute__((format(printf, 2, 3)));
+static void say(struct world *world, const char *format, ...)
+{
+    char line[256] = "";
+    va_list list;
+    va_start(list, format);
+    text_vprintf(&TEXT(line), format, list);
+    va_end(list);
+    plain_say(world, line);
+}
+
+static struct world *open_store(const char *settings)
+{
+    struct world *world = plain_open();
+    plain_say(world, "machine redis-1");
+    plain_say(world, "machine redis-2");
+    plain_say(world, "machine app-1");
+    say(world, "add store cache on redis-1 save=\"\" auto-aof-rewrite-percentage=0 %s", settings);
+    run_more_ms(world, 500);
+    return world;
+}
+
+struct twins {
+    struct world *counted, *stored;
+    unsigned keys, value_bytes;
+};
+
+static void run_twins(const struct twins *twins, const char *line, uint64_t ms)
+{
+    plain_say(twins->counted, line);
+    plain_say(twins->stored, line);
+    run_more_ms(twins->counted, ms);
+    run_more_ms(twins->stored, ms);
+}
+
+/* Both start with their keys in a snapshot and in the base of their AOF. */
+static struct twins open_twins(struct stream *random, bool has_aof)
+{
+    struct twins twins = {.value_bytes = 50U << stream_below(random, 7)};
+    const char *aof = has_aof ? "appendonly=yes" : "appendonly=no";
+    char settings[128] = "";
+    text_printf(&TEXT(settings), "%s dataset=%uKB dataset_value=%uB", aof,
+                (twins.value_bytes + 100) * (4 + (unsigned)stream_below(random, 8)),
+                twins.value_bytes);
+    twins.counted = open_store(settings);
+    twins.stored = open_store(aof);
+    twins.keys = (unsigned)plain_metric(twins.counted, "cache.keys");
+    say(twins.stored, "tell cache DEBUG POPULATE %u k %u", twins.keys, twins.value_bytes);
+    run_twins(&twins, "tell cache BGSAVE", 1000);
+    if (has_aof)
+        run_twins(&twins, "tell cache BGREWRITEAOF", 1000);
+    return twins;
+}
+
+static void close_twins(const struct twins *twins)
+{
+    plain_check(twins->counted);
+    plain_close(twins->counted);
+    plain_close(twins->stored);
+}
+
+static void assert_alike(const struct twins *twins, const char *metric, int64_t percent)
+{
+    int64_t stored = plain_metric(twins->stored, metric), margin = stored * percent / 100;
+    between(twins->counted, metric, stored - margin, stored + margin);
+}
+
+static void assert_same_reply(const struct twins *twins, const char *line)
+{
+    static char counted[65536];
+    text_add(&TEXT_CLEARED(counted), plain_answer(twins->counted, line));
+    if (strcmp(counted, plain_answer(twins->stored, line)) != 0)
+        fail_msg("`%s` gave `%.80s` on the counted keys", line, counted);
+}
+
+static void commands_and_restarts_give_the_same_replies(void **state)
+{
+    static const char *const commands[][2] = {{"STRLEN", ""},    {"EXISTS", ""},  {"DEL", ""},
+                                              {"SET", " short"}, {"TYPE", ""},    {"TTL", ""},
+                                              {"EXPIRE", " 2"},  {"APPEND", " x"}};
+    static const char *const events[] = {"tell cache BGSAVE", "tell cache BGREWRITEAOF",
+                                         "restart cache", "tell cache DBSIZE"};
+    (void)state;
+    for (uint64_t seed = 1; seed <= SEEDS; seed++) {
+        struct stream random = stream_of(seed, "dataset", "commands");
+        const struct twins twins = open_twins(&random, seed % 2);
+        for (int step = 1; step <= 200; step++) {
+            const char *const *command = commands[stream_below(&random, 8)];
+            /* A few keys at the end of the range are used again and again, and some are missing. */
+            unsigned key = twins.keys - 20 + (unsigned)stream_below(&random, 25);
+            char line[64] = "";
+            text_printf(&TEXT(line), "tell cache %s k:%u%s", command[0], key, command[1]);
+            assert_same_reply(&twins, line);
+            if (step % 25 == 0)
+                run_twins(&twins, events[stream_below(&random, 4)], 3000);
+            assert_same_reply(&twins, "tell cache DBSIZE");
+        }
+        assert_alike(&twins, "cache.used_memory", 5);
+        run_twins(&twins, "tell cache FLUSHALL", 100);
+        same(twins.counted, "cache.keys", 0);
+        close_twins(&twins);
+    }
+}
+
+static void counted_overwrites_cost_what_a_client_does(void **state)
+{
+    (void)state;
+    for (uint64_t seed = 1; seed <= SEEDS; seed++) {
+        struct stream random = stream_of(seed, "dataset", "overwrites");
+        const struct twins twins = open_twins(&random, true);
+        unsigned rate = 500 + (unsigned)stream_below(&random, 1500);
+        say(twins.counted, "set cache overwrites=%u/s", rate);
+        say(twins.stored,
+            "add client app on app-1 to=cache op=set rate=%u/s arrival=constant keys=%u value=%uB",
+            rate, twins.keys - 1, twins.value_bytes);
+        run_twins(&twins, "set redis-1 cpu-speed=5%", 1000);
+        run_twins(&twins, "tell cache BGSAVE", 3400);
+        assert_alike(&twins, "cache.rdb_last_cow_size", 20);
+        assert_alike(&twins, "cache.aof_current_size", 3);
+        assert_alike(&twins, "cache.at_risk_power", 15);
+        run_twins(&twins, "power-cut redis-1", 100);
+        plain_say(twins.stored, "stop app");
+        run_twins(&twins, "power-on redis-1", 5000);
+        assert_alike(&twins, "cache.keys", 0);
+        assert_alike(&twins, "cache.load_time", 5);
+        assert_alike(&twins, "cache.restart_lost_writes", 15);
+        close_twins(&twins);
+    }
+}
+
+static void a_replica_receives_the_whole_range(void **state)
+{
+    struct world *world = open_store("dataset=1GB overwrites=1000/s repl-diskless-sync-delay=0");
+    (void)state;
+    plain_say(world, "add store copy on redis-2 save=\"\" replicaof=cache");
+    run_more_ms(world, 30000);
+    same(world, "copy.keys", plain_metric(world, "cache.keys"));
+    between(world, "copy.replica_lag", 0, 100000);
+    plain_close(world);
+}
+
+static void a_restart_without_persistence_reports_the_lost_keys(void **state)
+{
+    struct world *world = open_store("dataset=2GB overwrites=1000/s");
+    int64_t keys = plain_metric(world, "cache.keys");
+    (void)state;
+    plain_say(world, "kill cache");
+    plain_say(world, "start cache");
+    run_more_ms(world, 5000);
+    same(world, "cache.restart_lost_keys", keys);
+    between(world, "cache.restart_lost_writes", 450, 500);
+    plain_close(world);
+}
+
+static void one_set_applies_all_its_settings_to_the_dataset(void **state)
+{
+    struct world *world = open_store("appendonly=yes");
+    (void)state;
+    plain_say(
+        world,
+        "set cache dataset=1GB dataset_value=10KB dataset_aof_growth=50% compression_ratio=60%");
+    int64_t values = plain_metric(world, "cache.keys") * 10000;
+    between(world, "cache.aof_base_size", values * 59 / 100, values * 61 / 100);
+    between(world, "cache.aof_current_size", values * 89 / 100, values * 91 / 100);
+    assert_int_not_equal(plain_try(world, "set cache dataset=2GB").id, ERROR_NONE);
+    plain_close(world);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(commands_and_restarts_give_the_same_replies),
+        cmocka_unit_test(counted_overwrites_cost_what_a_client_does),
+        cmocka_unit_test(a_replica_receives_the_whole_range),
+        cmocka_unit_test(a_restart_without_persistence_reports_the_lost_keys),
+        cmocka_unit_test(one_set_applies_all_its_settings_to_the_dataset),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
