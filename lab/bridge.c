@@ -27,6 +27,34 @@ static bool is_well(const struct canvas *canvas, int row, int column)
 }
 
 /* A field is the grey well around the cursor. A prompt has none, and takes the rest of its row. */
+static void write_script_field_kind(struct json *json, const struct script_field *field,
+                                    enum language language)
+{
+    char unit[NAME_BYTES] = "";
+    text_printf(&TEXT(unit), "%s%s", field->unit ? field->unit->words : "",
+                field->is_per_second ? "/s" : "");
+    json_bool(json, "numeric", true);
+    json_string(json, "unit", unit);
+    json_string(json, "label", field->labels[language]);
+}
+
+static void write_field_kind(struct json *json, struct model *model)
+{
+    const struct flow *flow = flow_of(model);
+    const struct question *question =
+        flow->lesson && flow->step == STEP_PREDICT && model->asking->field ? flow_question(model)
+                                                                           : NULL;
+    const char *label = model->asking->label[model->language];
+    bool numeric = question && question->form == QUESTION_NUMBER;
+    const char *unit = numeric ? question_unit(model, flow->question) : NULL;
+    if (!label)
+        label = question ? tr(model->language, "Your guess", "예측")
+                         : tr(model->language, "Input", "입력");
+    json_bool(json, "numeric", numeric);
+    json_string(json, "unit", unit ? unit : "");
+    json_string(json, "label", label);
+}
+
 static void write_field(struct json *json, struct model *model, const struct canvas *canvas)
 {
     const struct field *field = update_open_field(model);
@@ -44,20 +72,11 @@ static void write_field(struct json *json, struct model *model, const struct can
         end = canvas->columns;
     }
     first = first < 0 ? 0 : first;
-    const struct flow *flow = flow_of(model);
-    const struct question *question =
-        flow->lesson && flow->step == STEP_PREDICT && model->asking->field ? flow_question(model)
-                                                                           : NULL;
-    const char *label = model->asking->label[model->language];
     json_open(json, "field", '{');
-    bool numeric = question && question->form == QUESTION_NUMBER;
-    const char *unit = numeric ? question_unit(model, flow->question) : NULL;
-    json_bool(json, "numeric", numeric);
-    json_string(json, "unit", unit ? unit : "");
-    json_string(json, "label",
-                label      ? label
-                : question ? tr(model->language, "Your guess", "예측")
-                           : tr(model->language, "Input", "입력"));
+    if (tradeoffs_is_editing(model))
+        write_script_field_kind(json, tradeoffs_get_edited_field(model), model->language);
+    else
+        write_field_kind(json, model);
     json_u64(json, "row", (uint64_t)row);
     json_u64(json, "column", (uint64_t)first);
     json_u64(json, "columns", (uint64_t)(end - first));

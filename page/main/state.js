@@ -6,8 +6,9 @@
  */
 
 /**
- * @typedef {{text: string, note: string, best: boolean, failure: boolean, address: string}} TradeoffCell
- * @typedef {{question: string, answer: string, conditions: string, caveats: string[], columns: {label: string}[],
+ * @typedef {{text: string, note: string, good: boolean, failure: boolean, address: string}} TradeoffCell
+ * @typedef {{name: string, questions: string[], question: string, answer: string, warning: string, conditions: string,
+ *            caveats: string[], fields: {label: string, text: string}[], columns: {label: string}[],
  *            options: {label: string, suits: string, cells: TradeoffCell[]}[]}} Tradeoffs
  */
 

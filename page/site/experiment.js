@@ -7,7 +7,7 @@ import {captureScreen, openAddress} from './screen.js';
  * @typedef {import('./words.js').Language} Language
  * @typedef {{button: string, address: string, text: string}} Stop `button` leads to it, and is '' for the first stop.
  * @typedef {{id: string, name: string, language: Language, title: string, stops: Stop[], capture: string,
- *            tradeoffs: import('../main/state.js').Tradeoffs}} Experiment
+ *            questions: (import('../main/state.js').Tradeoffs & {address: string})[]}} Experiment
  */
 
 /** A replay reaches its fault in 1 s, and shows the result 3 s later. A run without a fault never ends. */
@@ -19,12 +19,20 @@ export function readExperimentNames(folder) {
 }
 
 /** @param {import('./program.js').Screen} screen @param {string} name */
-function computeTradeoffs(screen, name) {
+function computeNextTradeoffs(screen, name) {
   screen.type(']');
-  screen.playFor(STOP_MS);
-  const tradeoffs = screen.state.experiment?.tradeoffs;
-  if (!tradeoffs) throw new Error(`#explore=${name} has no trade-off table`);
-  return tradeoffs;
+  do screen.playFor(STOP_MS);
+  while (screen.state.experiment?.isComputing);
+  const {address, experiment} = screen.state;
+  if (!address || !experiment?.tradeoffs) throw new Error(`#explore=${name} has no trade-off table`);
+  return {...experiment.tradeoffs, address};
+}
+
+/** The first `]` opens the question that fits the run, and each further one the next. @param {import('./program.js').Screen} screen @param {string} name */
+function computeQuestions(screen, name) {
+  const tables = [computeNextTradeoffs(screen, name)], [{questions}] = tables;
+  while (tables.length < questions.length) tables.push(computeNextTradeoffs(screen, name));
+  return tables.sort((a, b) => questions.indexOf(a.name) - questions.indexOf(b.name));
 }
 
 /** @param {import('./program.js').Program} program @param {Language} language @param {string} name @returns {Promise<Experiment>} */
@@ -42,7 +50,7 @@ export async function playTour(program, language, name) {
     if (!experiment.isTouring) {
       const {styled} = await captureScreen(screen);
       // Lessons have some of the same names, such as keep-alive.
-      return {id: `explore-${name}`, name, language, title, stops, capture: styled, tradeoffs: computeTradeoffs(screen, name)};
+      return {id: `explore-${name}`, name, language, title, stops, capture: styled, questions: computeQuestions(screen, name)};
     }
     button = experiment.button;
   }

@@ -115,39 +115,40 @@ ${answers.map(answer => `<p class="answer">${words.answer}: ${escape(answer)}</p
 }
 
 /** @param {import('../main/state.js').TradeoffCell} cell @param {string} column @param {Language} language */
-function renderTradeoffCell({text, note, best, failure, address}, column, language) {
+function renderTradeoffCell({text, note, good, failure, address}, column, language) {
   let figure = escape(text);
-  if (best) figure = `<b class="best">✓ ${figure}</b>`;
+  if (good) figure = `<b class="good">✓ ${figure}</b>`;
   if (failure) figure = `<b class="failure">× ${figure}</b>`;
   return `<td data-column="${escape(column)}"><a href="${linkToLab(address, language)}">${figure}</a>${note && `<small>${escape(note)}</small>`}</td>`;
 }
 
-/** @param {Experiment['tradeoffs']} tradeoffs @param {Language} language */
-function renderTradeoffs({question, answer, conditions, columns, options, caveats}, language) {
+/** @param {Experiment['questions'][0]} tradeoffs @param {Language} language */
+function renderTradeoffs({question, answer, warning, conditions, fields, address, columns, options, caveats}, language) {
   const words = WORDS[language];
+  const fieldsLink = fields.length ? ` <a href="${linkToLab(address, language)}">${words.typeNumbers}</a>` : '';
   const headings = [words.option, ...columns.map(({label}) => label)].map(label => `<th scope="col">${escape(label)}</th>`);
   const rows = options.map(({label, suits, cells}) => `<tr><th scope="row">${escape(label)}<small>${escape(suits)}</small></th>
 ${cells.map((cell, index) => renderTradeoffCell(cell, columns[index].label, language)).join('\n')}</tr>\n`);
   return `<p class="question">${escape(question)}</p>
 <p>${escape(answer)}</p>
-<p class="note">${escape(conditions)}</p>
+<p class="note">${escape(conditions)}${fieldsLink}</p>
 <table class="tradeoffs">
 <thead><tr>${headings.join('')}</tr></thead>
 <tbody>
 ${rows.join('')}</tbody>
 </table>
-<p class="note">${words.tradeoffsLegend}</p>
+${warning && `<p class="warning">${escape(warning)}</p>\n`}<p class="note">${words.tradeoffsLegend}</p>
 <ul class="note">${caveats.map(caveat => `<li>${escape(caveat)}</li>`).join('\n')}</ul>`;
 }
 
 /** @param {Experiment} experiment @param {Lesson[]} lessons @returns {Page} */
-export function renderExperimentPage({id, name, language, title, stops, tradeoffs}, lessons) {
-  const words = WORDS[language], image = `${id}.png`;
+export function renderExperimentPage({id, name, language, title, stops, questions}, lessons) {
+  const words = WORDS[language], image = `${id}.png`, [{question, answer}] = questions;
   const items = stops.map(({button, address, text}) =>
     `<li><a href="${linkToLab(address, language)}">${escape(button || words.startTour)}</a><br>${escape(text)}</li>\n`);
   const related = lessons.filter(lesson => lesson.experiment === name);
   const body = `<h1>${escape(title)}</h1>
-${renderTradeoffs(tradeoffs, language)}
+${questions.map(tradeoffs => renderTradeoffs(tradeoffs, language)).join('\n')}
 <img src="${escape(image)}" width="1200" height="630" alt="${words.screen}">
 <a class="start" href="${linkToLab(`#explore=${name}`, language)}">${words.openExperiment}</a>
 <p class="note">${words.startNote}</p>
@@ -155,7 +156,7 @@ ${renderTradeoffs(tradeoffs, language)}
 <ol class="tour">
 ${items.join('')}</ol>
 ${related.length ? `<h2>${words.relatedLessons}</h2>\n${renderList(related)}` : ''}`;
-  return {name: `${id}.html`, language, title, description: `${tradeoffs.question} ${tradeoffs.answer}`, image, body};
+  return {name: `${id}.html`, language, title, description: `${question} ${answer}`, image, body};
 }
 
 /** @param {Lesson[]} lessons @param {import('./lesson.js').Topic[]} topics @param {Experiment[]} experiments @returns {Page} */
@@ -163,7 +164,7 @@ export function indexPage(lessons, topics, experiments) {
   const [{language}] = lessons, words = WORDS[language];
   const groups = topics.map(topic => ({name: topic[language], members: topic.ids.flatMap(id => lessons.filter(lesson => lesson.id === id))}));
   groups.push({name: words.otherLessons, members: lessons.filter(({id}) => !topics.some(topic => topic.ids.includes(id)))});
-  const tours = experiments.map(({id, title, tradeoffs}) => ({id, title, asks: tradeoffs.question}));
+  const tours = experiments.map(({id, title, questions}) => ({id, title, asks: questions[0].question}));
   const lists = [{name: words.experiments, members: tours}, ...groups].filter(({members}) => members.length)
     .map(({name, members}) => `<h2>${escape(name)}</h2>\n${renderList(members)}`);
   const body = `<h1>${words.lessons}</h1>

@@ -1,12 +1,13 @@
 // node --wasm-max-mem-pages=4096 tests/page/measure-memory.mjs PAGE-FOLDER [LESSON...]
 // Plays every lesson and core experiment to its end, completes their trade-off tables, and prints the page's memory for each.
-// The word `live` in place of the lessons plays only the experiments.
+// The word `live` in place of the lessons plays only the experiments, and `tables` only completes their tables.
 // The flag caps the memory at 256 MiB. It is a benchmark, because it takes minutes.
 import assert from 'node:assert/strict';
 import {compile, Program} from '../../page/site/program.js';
 
 const LESSONS = 30, MAX_KEYS = 200, FIX_OPTIONS = '12345678';
-const TABLES = ['persistence', 'replication', 'keep-alive', 'websocket', 'spof'];
+const TABLES = ['persistence', 'persistence,question=size,data=8GB,writes=3000,ram=12GiB', 'replication', 'keep-alive',
+  'websocket', 'websocket,question=chat,online=30000,ram=8GiB', 'websocket,question=stack', 'spof'];
 const LIVE_RUNS = ['persistence,p@42.6s', 'replication,p@20.5s', 'keep-alive,traffic=steady,l@10s', 'websocket,x@10s', 'spof,2@10.5s'];
 const [folder, ...chosen] = process.argv.slice(2);
 const program = await Program.load(folder, await compile(folder));
@@ -51,6 +52,7 @@ function playToEnd(screen) {
 
 async function report(address, play) {
   const screen = await program.openScreen(['--lang', 'en', address], {columns: 120, rows: 40});
+  const start = Date.now();
   try {
     play(screen);
     assert.ok(!screen.output.includes('no more memory'), 'The memory ran out.');
@@ -58,12 +60,12 @@ async function report(address, play) {
     failures.push(address);
     console.log(`${address} failed: ${error.message}`);
   }
-  console.log(`${address}: ${Math.round(screen.lab.HEAPU8.length / 2 ** 20)} MiB`);
+  console.log(`${address}: ${Math.round(screen.lab.HEAPU8.length / 2 ** 20)} MiB, ${((Date.now() - start) / 1000).toFixed(1)} s`);
 }
 
 await report('#', finishComputing);
-const lessons = chosen.length ? chosen.filter(word => word !== 'live') : Array.from({length: LESSONS}, (_, index) => index + 1);
+const lessons = chosen.length ? chosen.filter(word => !['live', 'tables'].includes(word)) : Array.from({length: LESSONS}, (_, index) => index + 1);
 for (const lesson of lessons) await report(`#${lesson}`, playLesson);
 for (const run of chosen.length && !chosen.includes('live') ? [] : LIVE_RUNS) await report(`#explore=${run}`, playToEnd);
-for (const name of chosen.length ? [] : TABLES) await report(`#explore=${name}&step=tradeoffs`, completeTable);
+for (const name of chosen.length && !chosen.includes('tables') ? [] : TABLES) await report(`#explore=${name}&step=tradeoffs`, completeTable);
 assert.deepEqual(failures, []);

@@ -35,8 +35,9 @@ export default {
   },
 
   async 'explore: the trade-off table equals the native one, Y copies it, and Back returns from a cell'({open, profile, native}) {
-    const hash = '#explore=keep-alive&step=tradeoffs';
-    const tab = await open(hash, await profile(CLIPBOARD));
+    const hash = '#explore=keep-alive,question=reuse&step=tradeoffs';
+    // Released links name no question.
+    const tab = await open('#explore=keep-alive&step=tradeoffs', await profile(CLIPBOARD));
     const print = (...options) => output(native, ['explore', 'keep-alive', '--tradeoffs', ...options]);
     const rows = (await print()).split('\n').filter(line => line.includes('✓'));
     assert.ok(rows.length > 2);
@@ -61,6 +62,17 @@ export default {
     await tapWords(tab, 'None');
     await tapWords(tab, '8,520');
     await tab.isAt('#explore=persistence,p@42.6s');
+  },
+
+  async 'explore: a finger types a number into a question, and the answer equals the native one'({open, profile, native}) {
+    const tab = await open('#explore=persistence,question=size&step=tradeoffs', await profile(PHONE));
+    await tapWords(tab, '2 GB');
+    await tab.waitForState(({field}) => field?.numeric && field.unit === 'GB' && field.label === 'Data');
+    await tab.page.locator('#field input').fill('0.5');
+    await tab.page.locator('#field input').press('Enter');
+    await tab.isAt('#explore=persistence,question=size,data=500MB&step=tradeoffs');
+    const {answer} = JSON.parse(await output(native, ['explore', 'persistence', '--question', 'size', 'data=500MB', '--json']));
+    await tab.waitForState(({experiment}) => experiment?.tradeoffs?.answer === answer);
   },
 
   async 'explore: clicks replace the address, a reload keeps it, and Back leaves'({open}) {

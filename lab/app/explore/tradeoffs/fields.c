@@ -23,6 +23,12 @@ bool tradeoffs_is_editing(const struct model *model)
     return model->asking == &tradeoffs_field_screen;
 }
 
+const struct script_field *tradeoffs_get_edited_field(const struct model *model)
+{
+    const struct explore *explore = explore_get_state(model);
+    return &explore->experiment->fields.items[explore->tradeoffs.field];
+}
+
 bool tradeoffs_apply_fields(struct model *model, const struct script_fields *fields)
 {
     struct explore *explore = explore_get_state(model);
@@ -133,10 +139,7 @@ static void draw_field(const struct tradeoffs_drawing *drawing, int index, struc
     ui_text(drawing->canvas, well.row - 1, well.column, 0,
             is_focused ? STYLE_YOU | STYLE_BOLD : STYLE_MUTED, field->labels[report->language]);
     if (is_focused) {
-        struct ui_field input = {.text = drawing->typed, .focused = true};
-        char placeholder[EXPLORE_LABEL_BYTES] = "";
-        text_add(&TEXT(placeholder), value);
-        input.placeholder = placeholder;
+        struct ui_field input = {.text = drawing->typed, .placeholder = value, .focused = true};
         ui_field(drawing->canvas, well, &input);
     } else {
         ui_field(drawing->canvas, well, &(struct ui_field){0});

@@ -42,6 +42,7 @@ const char *tradeoffs_get_main_button_label(const struct explore *explore, enum 
 
 bool tradeoffs_has_fields(const struct model *model);
 bool tradeoffs_is_editing(const struct model *model);
+const struct script_field *tradeoffs_get_edited_field(const struct model *model);
 /* These two first apply what has been typed, and stay in that field if it is invalid. */
 void tradeoffs_edit_field(struct model *model, int index);
 void tradeoffs_finish_editing(struct model *model);
