@@ -93,7 +93,7 @@ static void plain_offers_the_tour_and_the_table(void **state)
     (void)state;
     assert_int_equal(sh("printf '\\n\\ndisk=slow\\n' | $O 1 --plain | tr -s ' '"), 0);
     assert_output_contains("Enter: Cut the power\n");
-    assert_output_contains(" None 8,520 - 0 B\n* RDB 2,119 25.3 ms 5.7 MB\n AOF ? ? ?\n");
+    assert_output_contains(" None 8,520 - 0 B\n* RDB 2,119 13.8 ms 5.7 MB\n AOF ? ? ?\n");
     assert_output_contains("this lesson does not offer `disk=slow` yet");
     assert_int_equal(
         sh("printf 'protocol=tls13\\nu\\n' | $O --lang ko explore keep-alive --plain | tr -s ' '"),

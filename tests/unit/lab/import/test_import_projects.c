@@ -80,8 +80,8 @@ static struct example examples[] = {
      {CONFIG_YML, "server.port: 8080\n", "src/main/A.java",
       "@EnableWebSocketMessageBroker class A {\nvoid configureClientInboundChannel(R r) {\n"
       "r.taskExecutor().corePoolSize(32); }}\n"},
-     IMPORT,
-     "stack=stomp|the code may size this pool",
+     "$O review .",
+     "STOMP with its own thread pool",
      0},
     {"a plain WebSocket handler stays on Tomcat",
      {CONFIG_YML, "server.port: 8080\n", "src/main/A.java", "@EnableWebSocket class A {}\n"},

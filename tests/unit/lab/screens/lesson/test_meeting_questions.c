@@ -88,8 +88,8 @@ static void assert_short_summary_with_answers(const struct where *place)
     text_printf(&TEXT(path), "%s/summary.md", place->folder);
     char *page = read_whole(path);
     assert_contains(page, "## " REDIS_QUESTION "\n\n**결론** ");
-    assert_contains(page, "max-connections로는 8,192개입니다");
-    assert_int_equal(count_occurrences(page, "\n\n| 선택지 |"), MEETING_LESSONS);
+    assert_contains(page, "Spring 기본 설정으로는 약 3,500명부터");
+    assert_int_equal(count_occurrences(page, "\n| --- |"), MEETING_LESSONS);
     assert_int_equal(count_occurrences(page, "- 예측("), 3 * MEETING_LESSONS);
     assert_int_equal(count_occurrences(page, "- C: Sentinel 설정을"), 1);
     assert_in_range(count_occurrences(page, "\n"), 1, MAX_SUMMARY_LINES);
