@@ -97,7 +97,7 @@ static void report_setting_change_latency(const struct change *change)
     keep_goal(work, median(tables), "s", AT_MOST, change->table_goal_s);
 }
 
-struct question {
+struct timed_question {
     const char *experiment, *words[6];
     double first_column_goal_s, table_goal_s;
 };
@@ -112,7 +112,7 @@ static bool has_first_column(void)
     return true;
 }
 
-static void open_question(const struct question *question)
+static void open_question(const struct timed_question *question)
 {
     struct explore_request request = {.name = question->experiment, .words = question->words};
     while (question->words[request.word_count])
@@ -123,7 +123,7 @@ static void open_question(const struct question *question)
 }
 
 /* A key is read between two frames, so the longest frame is the longest that one can wait. */
-static void report_tradeoffs_latency(const struct question *question)
+static void report_tradeoffs_latency(const struct timed_question *question)
 {
     double tables[ROUNDS], first_columns[ROUNDS] = {0}, longest_frames[ROUNDS] = {0};
     char name[128] = "", work[160];
@@ -228,7 +228,7 @@ int main(void)
         {"websocket", {NULL}, "activity", 1, 0.5},
         {"websocket", {"users=60k", "memory=8g"}, "limit", 2, 3},
         {"websocket", {"limit=none"}, "users", 5, 3}};
-    static const struct question questions[] = {
+    static const struct timed_question questions[] = {
         {"persistence", .table_goal_s = 1},
         {"replication", .table_goal_s = 1},
         {"keep-alive", {"question=reuse"}, .table_goal_s = 1},
