@@ -78,6 +78,16 @@ int questions_find_fitting(const struct experiment *experiment, const struct exp
     return 0;
 }
 
+int questions_find_with_fields(const struct experiment *experiment)
+{
+    for (int i = 0; i < questions_count(experiment); i++) {
+        const struct experiment *included = get_question(experiment, i)->included;
+        if ((included ? included : experiment_get_root(experiment))->fields.count)
+            return i;
+    }
+    return EXPERIMENT_NONE;
+}
+
 struct experiment *questions_select(const struct experiment *experiment, int index)
 {
     const struct experiment_question *question = get_question(experiment, index);

@@ -130,6 +130,11 @@ static void take_experiment_card(struct card *card, const struct experiment *exp
                     "설정을 바꾸거나 장애를 일으키고, 결과를 비교해 보세요."));
     card->buttons[0] = (struct ui_button){"Enter", tr(language, "Open the experiment", "실험 열기"),
                                           .primary = true};
+    if (questions_find_with_fields(experiment) == EXPERIMENT_NONE)
+        return;
+    card->buttons[0].label = tr(language, "Open", "열기");
+    card->buttons[1] =
+        (struct ui_button){.key = "e", .label = tr(language, "My numbers", "수치 입력")};
 }
 
 static void add_meeting_progress(struct text *to, const struct model *model)
@@ -177,7 +182,7 @@ static int draw_wide_card(const struct model *model, struct canvas *canvas, stru
 {
     int large = canvas->large, columns = large ? TEASER_COLUMNS : area.columns / 2;
     if (card->has_short_text)
-        columns = EXPERIMENT_TEXT_COLUMNS + 2 * large;
+        columns = EXPERIMENT_TEXT_COLUMNS + (card->buttons[1].label ? 4 : 2) * large;
     int teaser_rows = ui_min(ui_paragraph_rows(columns - large, card->teaser), MAX_TEASER_ROWS);
     int min_rows = canvas->rows >= 30 ? 6 : 4 + card->leads_with_picture;
     int rows = large ? ui_max(teaser_rows + 5, 8 + card->leads_with_picture)

@@ -110,6 +110,21 @@ static void open_selected_tradeoffs(struct model *model)
     tradeoffs_open_question(model, 0);
 }
 
+static bool has_selected_fields(const struct model *model)
+{
+    const struct experiment *experiment = home_get_selected_experiment(model);
+    return experiment && questions_find_with_fields(experiment) != EXPERIMENT_NONE;
+}
+
+static void edit_selected_fields(struct model *model)
+{
+    int question = questions_find_with_fields(home_get_selected_experiment(model));
+    home_open_experiment(model, home_of(model)->cursor - HOME_FIRST_EXPERIMENT);
+    tradeoffs_open_question(model, question);
+    if (explore_is_shown(model) && tradeoffs_has_fields(model))
+        tradeoffs_edit_field(model, 0);
+}
+
 static void open_selected(struct model *model)
 {
     if (home_get_selected_experiment(model))
@@ -236,6 +251,11 @@ static const struct action keys[] = {
      {"answer", "답 보기"},
      .call = open_selected_tradeoffs,
      .here = has_selected_tradeoffs},
+    {"e",
+     IN_HELP,
+     {"use my numbers", "내 수치 입력"},
+     .call = edit_selected_fields,
+     .here = has_selected_fields},
     {"R",
      IN_HELP,
      {"open the whole lesson", "강의 전체 열기"},

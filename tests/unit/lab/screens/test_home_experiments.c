@@ -135,7 +135,7 @@ static void keys_select_and_open_each_experiment_in_both_views(void **state)
         press(lab, KEY_CODE_HOME);
         for (int i = 0; i < EXPERIMENTS; i++) {
             page_wait(lab, FRAME_NS);
-            assert_shows(lab, "Enter  Open the experiment");
+            assert_shows(lab, "Enter  Open");
             press(lab, KEY_CODE_ENTER);
             assert_experiment_is_open_without_lesson(lab, names[i]);
             press(lab, KEY_CODE_ESCAPE);
@@ -144,6 +144,24 @@ static void keys_select_and_open_each_experiment_in_both_views(void **state)
         assert_int_equal(home_of(&lab->model)->cursor, lesson_numbered(lab, view ? 12 : 1));
         type(lab, "b");
     }
+    close_lab(lab);
+}
+
+static void the_card_opens_the_first_field_of_a_question(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    press(lab, KEY_CODE_HOME);
+    page_wait(lab, FRAME_NS);
+    page_click_on(lab, "My numbers");
+    type(lab, "0.1");
+    press(lab, KEY_CODE_ENTER);
+    assert_shows(lab, "how long is a restart?");
+    assert_shows(lab, "100 MB");
+    press(lab, KEY_CODE_ESCAPE);
+    press(lab, KEY_CODE_DOWN);
+    type(lab, "e");
+    assert_shows(lab, "Enter  Open the experiment");
     close_lab(lab);
 }
 
@@ -347,6 +365,7 @@ int main(void)
         cmocka_unit_test(each_experiment_runs_in_the_card_at_every_size),
         cmocka_unit_test(the_experiments_and_the_first_lesson_need_no_scrolling),
         cmocka_unit_test(keys_select_and_open_each_experiment_in_both_views),
+        cmocka_unit_test(the_card_opens_the_first_field_of_a_question),
         cmocka_unit_test(an_unfinished_meeting_is_above_the_experiments),
         cmocka_unit_test(one_click_opens_an_experiment_or_a_lesson),
         cmocka_unit_test(a_phone_reaches_every_row_by_taps),
