@@ -202,21 +202,28 @@ static unsigned rank_relevance(unsigned relevance)
     return relevance >= RELEVANCE_STRONG ? SCORE_LISTED - 1 - RELEVANCE_MAX + relevance : relevance;
 }
 
+/* An experiment has one answer, which is that of its best question. */
 static void search_tradeoffs(const struct query *query, const struct experiment *experiment,
                              uint32_t index)
 {
+    unsigned best = 0;
+    int question = 0;
     for (int i = 0; i < questions_count(experiment); i++) {
         unsigned relevance = relevance_score_tradeoffs(&query->terms, experiment, i);
-        if (relevance)
-            add_row(query->found,
-                    (struct found_row){.kind = FOUND_ANSWER,
-                                       .score = rank_relevance(relevance),
-                                       .experiment = index,
-                                       .question = i,
-                                       .tag = &answer_tag},
-                    experiment->title.in[query->language],
-                    questions_get_table(experiment, i)->question.in[query->language]);
+        if (relevance > best) {
+            best = relevance;
+            question = i;
+        }
     }
+    if (best)
+        add_row(query->found,
+                (struct found_row){.kind = FOUND_ANSWER,
+                                   .score = rank_relevance(best),
+                                   .experiment = index,
+                                   .question = question,
+                                   .tag = &answer_tag},
+                experiment->title.in[query->language],
+                questions_get_table(experiment, question)->question.in[query->language]);
 }
 
 /* An experiment has one row, which opens its best scene if that matches as well as the whole. */

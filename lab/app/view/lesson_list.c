@@ -254,9 +254,8 @@ static int first_visible(const struct layout *layout)
                             : MAX_ITEMS;
     for (; first < layout->selected; first++) {
         int end = visible_end(layout, first);
-        /* A page button moves by two items, so a phone with room for two shows the next one. */
-        int following = ui_max((end - first) / 3, layout->form == LIST_PHONE);
-        if (end == layout->count || layout->selected + ui_min(following, max_following) < end)
+        if (end == layout->count ||
+            layout->selected + ui_min((end - first) / 3, max_following) < end)
             break;
     }
     return first;

@@ -50,7 +50,8 @@ static void select_step(struct model *model, int by)
         int left_over = abs(by) - (int)home_move(home, &home->cursor, by);
         if (by > 0 || !left_over || !first_lesson)
             return;
-        row = first_lesson - left_over;
+        /* A phone may have shown only the first lesson, so its page stops at the next row. */
+        row = first_lesson - (model->columns < CANVAS_PHONE_COLUMNS ? 1 : left_over);
     } else if (home_get_selected_experiment(model)) {
         row = home->half_done + (int)(home->cursor - HOME_FIRST_EXPERIMENT) + by;
     } else {

@@ -147,14 +147,14 @@ static void a_question_leads_to_its_answer_or_scene(void **state)
     static const char *const cases[][2] = {
         {"why choose RDB", "losing data?"},
         {"What do frequent snapshots cost?", "more snapshots"},
-        {"what does appendfsync always cost", "losing data?"},
+        {"what does appendfsync always cost", "persistence cost at our size"},
         {"is a short sentinel timeout bad", "silent master?"},
-        {"how many websockets fit", "4 GB?"},
+        {"how many websockets fit", "one Spring server hold?"},
         {"websocket or polling", "or polling?"},
         {"which HTTP version handles packet loss", "packet loss"},
         {"cost of removing every SPOF", "What is a SPOF"},
         {"4-way close and TIME_WAIT", "4-way close"},
-        {"how long does redis take to load", "losing data?"},
+        {"how long does redis take to load", "how long is a restart?"},
         {"레디스 데이터가 날아가면 어떻게 하나요?", "losing data?"},
         {"Redis SPOF", "Test the Redis SPOF"},
     };
