@@ -17,7 +17,7 @@ static const char group_questions[] = "1. " REDIS_QUESTION "\n"
 /* What a group believed beforehand, and the words on a screen that confirm or refute it. */
 static const char *const beliefs[][2] = {
     {"Redis can lose data", "8,520건이 모두 유실됐습니다"},
-    {"The AOF loses little", "AOF는 약 1초 분량만 유실됩니다"},
+    {"The AOF loses little", "정전이 나도 1초 정도의 쓰기만 잃습니다"},
     {"RDB takes periodic snapshots", "RDB 스냅샷은 약 15초마다"},
     {"RDB with the AOF gives the best of both", "유실과 로드 시간은 그대로입니다"},
     {"Short intervals cost load", "자주 저장할수록 부담이 커서"},
@@ -27,10 +27,10 @@ static const char *const beliefs[][2] = {
     {"About 60,000 fit", "명에서 RAM 4 GiB가 바닥나"},
     {"Only 2,000 are stable", "5,000명이 채팅해도"},
     {"Blocking limits the connections", "모두 접속해 있고, 메시지도 전처럼 빠릅니다"},
-    {"Non-blocking I/O holds more", "WebFlux, 논블로킹"},
+    {"Non-blocking I/O holds more", "WebFlux는 더 많이 받습니다"},
     {"Reuse avoids handshakes", "첫 요청만 핸드셰이크를 하므로"},
     {"HTTP/1.1 needs the header", "헤더가 필요 없습니다"},
-    {"HTTP/2 and HTTP/3 persist by default", "HTTP/1.1, 2, 3에서는 헤더 없이도 기본"},
+    {"HTTP/2 and HTTP/3 persist by default", "HTTP/1.1, 2, 3은 기본으로 연결을 재사용합니다"},
     {"A SPOF stops everything", "하나가 죽었는데 서비스 전체가 멈췄습니다"},
 };
 
@@ -128,7 +128,7 @@ static void four_pasted_questions_are_answered(void **state)
     lab = start_with_progress(&place, LANGUAGE_KO);
     type(lab, "gry");
     assert_fits_everywhere(lab);
-    assert_contains(host.copied, "[1] " REDIS_QUESTION "\n결론: AOF는");
+    assert_contains(host.copied, "[1] " REDIS_QUESTION "\n결론: 모든 쓰기를 기록하는 AOF를");
     assert_contains(meeting_of(&lab->model)->takeaways[2], "Sentinel");
     kill_lab(lab);
     place_remove(&place);
