@@ -56,11 +56,12 @@ class Pages(RoundTrip):
                   f"```lab\npredict q choice {generate_quoted_prose()} a={generate_quoted_prose()} b={generate_quoted_prose()}\n```\n\n"
                   f"## explain\n\n{generate_escaped_prose()}\n\n- {generate_escaped_prose()}\n")
         stop = {"button": text(), "address": f"#{text()}", "text": text()}
-        cell = {"text": text(), "note": text(), "best": True, "failure": False, "address": f"#{text()}"}
+        cell = {"text": text(), "note": text(), "good": True, "failure": False, "address": f"#{text()}"}
         tradeoffs = {"question": text(), "answer": text(), "conditions": text(), "columns": [{"label": text()}], "caveats": [text()],
+                     "warning": text(), "fields": [{}], "address": f"#{text()}",
                      "options": [{"label": text(), "suits": text(), "cells": [cell]}]}
         given = {"site": f"https://example.com/{text()}/", "code": text(trimmed=True), "answers": [text()], "topic": {"en": text(), "ids": ["own"]},
-                 "experiment": {"id": text(), "name": "tour", "language": "en", "title": text(), "stops": [stop], "tradeoffs": tradeoffs}}
+                 "experiment": {"id": text(), "name": "tour", "language": "en", "title": text(), "stops": [stop], "questions": [tradeoffs]}}
         with tempfile.TemporaryDirectory() as folder:
             Path(folder, "1-own").mkdir()
             Path(folder, "1-own/world.lab").touch()
