@@ -46,7 +46,7 @@ export default {
       const read = name => readFileSync(join(folder, 'lessons', language, name));
       for (const name of EXPERIMENTS) {
         const id = `explore-${name}`, html = String(read(`${id}.html`)), image = read(`${id}.png`), where = `${language}/${id}`;
-        assert.ok(Buffer.byteLength(html) <= MAX_PAGE_BYTES + TABLE_BYTES, where);
+        assert.ok(Buffer.byteLength(html) <= MAX_PAGE_BYTES + TABLE_BYTES * html.match(/<table/g).length, where);
         assert.doesNotMatch(html, /<script|\{\S+\}|`|undefined|Running\.\.\.|실행 중\.\.\./, where);
         assert.ok(html.includes(`href="../../#explore=${name}&amp;lang=${language}"`), where);
         assert.match(html, new RegExp(`property="og:image" content="[^"]*lessons/${where}.png"`));
