@@ -39,7 +39,7 @@ export default {
     // Released links name no question.
     const tab = await open('#explore=keep-alive&step=tradeoffs', await profile(CLIPBOARD));
     const print = (...options) => output(native, ['explore', 'keep-alive', '--tradeoffs', ...options]);
-    const rows = (await print()).split('\n').filter(line => line.includes('✓'));
+    const rows = (await print()).split('\n').filter(line => /[✓×]/.test(line));
     assert.ok(rows.length > 2);
     await tab.waitForState(({text}) => rows.every(row => text.includes(row)));
     await clickWords(tab, '× 2');
