@@ -60,7 +60,7 @@ export default {
     await tab.waitForState(({experiment}) => experiment?.tradeoffs);
     await tab.shows('Orders lost in a power cut');
     await tapWords(tab, 'None');
-    await tapWords(tab, '8,520');
+    await tapWords(tab, 'Watch this run');
     await tab.isAt('#explore=persistence,p@42.6s');
   },
 
