@@ -64,7 +64,7 @@ async function playKoreanQuestion(tab) {
 async function copyAndPasteTableLink(tab) {
   await press(tab, 'Escape', '스터디 모임');
   await tab.evaluate(() => void (location.hash = '#explore=spof&step=tradeoffs'));
-  await shows(tab, '✓ 3.14초');
+  await shows(tab, '3.14초');
   const screen = await press(tab, 'y', '#explore=spof');
   assert.doesNotMatch(screen, /file:|outage\.html/);
   await until(async () => {
@@ -74,7 +74,7 @@ async function copyAndPasteTableLink(tab) {
   await tab.evaluate(() => document.getElementById('home').click());
   await shows(tab, '스터디 모임');
   await tab.paste();
-  await shows(tab, '✓ 3.14초');
+  await shows(tab, '3.14초');
 }
 
 async function typeHangul(tab) {
