@@ -7,7 +7,7 @@ import {compile, Program} from '../../page/site/program.js';
 
 const LESSONS = 30, MAX_KEYS = 200, FIX_OPTIONS = '12345678';
 const TABLES = ['persistence', 'persistence,question=size,data=8GB,writes=3000,ram=12GiB', 'replication', 'keep-alive',
-  'websocket', 'websocket,question=chat,online=30000,ram=8GiB', 'websocket,question=stack', 'spof'];
+  'websocket', 'websocket,question=chat,online=30000,ram=8GiB', 'spof'];
 const LIVE_RUNS = ['persistence,p@42.6s', 'replication,p@20.5s', 'keep-alive,traffic=steady,l@10s', 'websocket,x@10s', 'spof,2@10.5s'];
 const [folder, ...chosen] = process.argv.slice(2);
 const program = await Program.load(folder, await compile(folder));
