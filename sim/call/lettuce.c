@@ -90,6 +90,19 @@ void lettuce_removed(struct world *world, uint32_t id)
 
 /* --- commands --------------------------------------------------------------------------------- */
 
+/* Returns the exception with which the endpoint rejects new commands, or NULL. */
+static const char *find_rejection(const struct lettuce *lettuce,
+                                  const struct lettuce_endpoint *endpoint)
+{
+    if (endpoint->state == ENDPOINT_NO_MASTER)
+        return "io.lettuce.core.RedisException: Master is currently unknown";
+    /* TRUTH lettuce.reject */
+    if (endpoint->last != 0 && endpoint->state != ENDPOINT_ACTIVE &&
+        lettuce->settings[LETTUCE_DISCONNECTED_BEHAVIOR] != 0)
+        return "io.lettuce.core.RedisException: Currently not connected. Commands are rejected.";
+    return NULL;
+}
+
 void lettuce_submit(struct world *world, uint32_t id, uint32_t call)
 {
     struct outgoing_call *c = outgoing_at(world, id, call);
@@ -98,12 +111,10 @@ void lettuce_submit(struct world *world, uint32_t id, uint32_t call)
     if (index == 0)
         return; /* The region is full, so the world stops. */
     const struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
-    if (endpoint->last != 0 && endpoint->state != ENDPOINT_ACTIVE &&
-        lettuce_of(world, id)->settings[LETTUCE_DISCONNECTED_BEHAVIOR] != 0) {
-        /* TRUTH lettuce.reject.  A closed endpoint fails the call after this function returns. */
-        component_log_often(world, id,
-                            "io.lettuce.core.RedisException: Currently not connected. Commands are "
-                            "rejected.");
+    const char *rejection = find_rejection(lettuce_of(world, id), endpoint);
+    if (rejection != NULL) {
+        /* A closed endpoint fails the call after this function returns. */
+        component_log_often(world, id, rejection);
         if ((index = lettuce_create(world, id, c->request.target, ENDPOINT_COMMANDS, 0)) == 0)
             return;
         lettuce_close(world, id, index, REFUSED_CONNECT);
@@ -239,7 +250,7 @@ static bool replies_next(struct world *world, uint32_t id, uint32_t index,
         if (!tcp_receive(world, endpoint->on.socket, id, &result->response))
             endpoint->is_readable = 0;
         else if (endpoint->role == ENDPOINT_SENTINEL_EVENTS && result->response.flags != 0)
-            lettuce_sentinel_event(world, id, endpoint->target);
+            lettuce_sentinel_event(world, id, endpoint->target, &result->response);
         else if (reply_received(world, id, endpoint, result))
             return true;
     }

@@ -169,6 +169,10 @@ void lettuce_first_attempt_fail(struct world *world, uint32_t id, uint32_t index
 void lettuce_disconnect(struct world *world, uint32_t id, uint32_t index)
 {
     struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
+    if (endpoint->role == ENDPOINT_PROBE) {
+        lettuce_close(world, id, index, REFUSED_CONNECT);
+        return;
+    }
     if (endpoint->last == 0 && endpoint->role != ENDPOINT_SENTINEL_EVENTS) {
         /* TRUTH lettuce.first-connect: nothing is buffered before the first connection. */
         if (endpoint_has_commands(endpoint))
@@ -191,6 +195,15 @@ static void lookup_continue(struct world *world, uint32_t id, uint32_t index,
     struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
     const struct connecting by = endpoint_connecting(world, id, index);
     const struct connector before = endpoint->on;
+    /* A frozen Sentinel accepts the connection, and the handshake then has the command timeout. */
+    if (what == SOCKET_CONNECTED)
+        lettuce_timer_set(world, id, index,
+                          call_target_at(world, id, endpoint->target)->settings.timeout_ns);
+    if (endpoint->role == ENDPOINT_REFRESH &&
+        (what == SOCKET_CONNECTED || what == SOCKET_READABLE)) {
+        lettuce_refresh_socket(world, id, index, what);
+        return;
+    }
     if (!connector_asking(world, &by, &endpoint->on, what)) {
         if (endpoint->last == 0) {
             endpoint->has_ended = 1;
@@ -295,6 +308,8 @@ void lettuce_maintain(struct world *world, uint32_t id, uint32_t index)
             reconnect_log(world, id, endpoint, "Reconnected to");
         endpoint->attempts = 0;
         lettuce_activated(world, id, index);
+    } else if (endpoint->state == ENDPOINT_PROBING) {
+        lettuce_refresh_settle(world, id, index);
     } else if (endpoint->is_due) {
         timer_expired(world, id, index);
     }

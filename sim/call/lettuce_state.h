@@ -24,7 +24,8 @@ enum endpoint_role {
     ENDPOINT_COMMANDS,
     ENDPOINT_PIPELINE,        /* It carries one pipeline, and closes when that call has ended. */
     ENDPOINT_SENTINEL_EVENTS, /* read-from=upstream subscribes to the Sentinel `node`. */
-    ENDPOINT_MASTER_LOOKUP,   /* It replaces the connection for commands if the master has moved. */
+    ENDPOINT_REFRESH,         /* It asks a Sentinel for all nodes, and then waits for its probes. */
+    ENDPOINT_PROBE,           /* It tests for its `refresh` whether `node` responds. */
     ENDPOINT_SLOT_LOOKUP      /* It reloads the slot map, and holds commands until there is one. */
 };
 
@@ -33,7 +34,9 @@ enum endpoint_state {
     ENDPOINT_CONNECTING,
     ENDPOINT_HANDSHAKING,
     ENDPOINT_ACTIVE,
-    ENDPOINT_CLOSED /* Its remaining calls fail with `why`, and then it is freed. */
+    ENDPOINT_PROBING,   /* A refresh has the Sentinel's reply, and `node` is the master in it. */
+    ENDPOINT_NO_MASTER, /* The master failed its last probe, so commands are rejected. */
+    ENDPOINT_CLOSED     /* Its remaining calls fail with `why`, and then it is freed. */
 };
 
 /* A logical connection, which outlives its sockets, like Lettuce's DefaultEndpoint. */
@@ -43,6 +46,7 @@ struct lettuce_endpoint {
     uint32_t node; /* A fixed address, or 0 for the one that the target's names lead to. */
     uint32_t last; /* The component that it was last connected to, or 0 if there was none. */
     uint32_t attempts;
+    uint32_t refresh; /* The endpoint that a probe belongs to. */
     struct connector on;
     struct discovery sentinels;
     struct row_list buffered, in_flight;
@@ -134,10 +138,18 @@ void lettuce_maintain(struct world *world, uint32_t id, uint32_t index);
 /* lettuce_topology.c */
 /* Returns the endpoint for a call, which is created at first use, or 0 if the region is full. */
 uint32_t lettuce_route(struct world *world, uint32_t id, struct outgoing_call *c);
-void lettuce_activated(struct world *world, uint32_t id, uint32_t index);
-void lettuce_sentinel_event(struct world *world, uint32_t id, uint32_t target);
 void lettuce_adaptive_refresh(struct world *world, uint32_t id, uint32_t target);
 void lettuce_slots_due(struct world *world, uint32_t id, uint32_t index);
 void lettuce_slots_news(struct world *world, uint32_t id, uint32_t target, enum slot_news news);
+
+/* lettuce_sentinel.c */
+void lettuce_activated(struct world *world, uint32_t id, uint32_t index);
+void lettuce_sentinel_event(struct world *world, uint32_t id, uint32_t target,
+                            const struct message *event);
+/* Handles an event on the socket of a refresh, which leads to a Sentinel. */
+void lettuce_refresh_socket(struct world *world, uint32_t id, uint32_t index,
+                            enum socket_event what);
+/* Applies the result of a refresh, unless one of its probes is still connecting. */
+void lettuce_refresh_settle(struct world *world, uint32_t id, uint32_t index);
 
 #endif

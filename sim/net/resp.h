@@ -85,8 +85,15 @@ enum resp_type {
     RESP_ADDRESS,
     RESP_GET_REPLICAS, /* A client's SENTINEL SLAVES. */
     RESP_REPLICAS, /* The reply has a struct slot_range of all slots for each healthy replica. */
+    RESP_GET_TOPOLOGY, /* Lettuce's SENTINEL MASTER, followed by SENTINEL REPLICAS. */
+    RESP_TOPOLOGY,     /* The reply has `address`, and a uint32_t for each available replica. */
     RESP_SENTINEL_END
 };
+
+/* Flags of a RESP_ANSWER from a Sentinel. */
+#define RESP_EVENT_PUSHED        0x1u /* It is a Pub/Sub message, and not a reply. */
+#define RESP_EVENT_MASTER_STATUS 0x2u /* It reports the health or the role of the master itself.   \
+                                       */
 
 /* Flag of RESP_SET: its tag is a time to live, in milliseconds. */
 #define RESP_SET_PX 0x8000u

@@ -261,6 +261,8 @@ static const struct message_row sentinel_rows[] = {
     ANSWERS(RESP_ADDRESS, "address", NULL, array_spell, ""),
     ASKS(RESP_GET_REPLICAS, "SLAVES", NULL, array_spell, "SENTINEL SLAVES"),
     ANSWERS(RESP_REPLICAS, "replicas", NULL, array_spell, ""),
+    ASKS(RESP_GET_TOPOLOGY, "MASTER", NULL, array_spell, "SENTINEL MASTER"),
+    ANSWERS(RESP_TOPOLOGY, "master and replicas", NULL, array_spell, ""),
 };
 
 const struct protocol sentinel_protocol = {

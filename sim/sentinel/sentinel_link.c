@@ -220,6 +220,29 @@ static struct message replicas_reply_build(struct world *world, uint32_t id)
     return reply;
 }
 
+/* Lettuce leaves out the other replicas (SentinelTopologyProvider.isAvailable). */
+static bool replica_is_available(const struct instance *replica)
+{
+    return (replica->flags & SRI_S_DOWN) == 0 && !replica->disconnected;
+}
+
+/* Unlike GET-MASTER-ADDR-BY-NAME, SENTINEL MASTER names the old master until a failover ends. */
+static struct message topology_reply_build(struct world *world, uint32_t id)
+{
+    const struct sentinel *sentinel = sentinel_at(world, id);
+    struct message reply = {.type = RESP_TOPOLOGY,
+                            .bytes = 4 + (sentinel->slaves.count + 1) * REPLICA_BYTES,
+                            .address.master = sentinel->master.component};
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < sentinel->slaves.count; i++)
+        count += replica_is_available(instance_at(world, &sentinel->slaves, i));
+    uint32_t *row = count != 0 ? payload_write(world, &reply, count * (uint32_t)sizeof *row) : NULL;
+    for (uint32_t i = 0; row != NULL && i < sentinel->slaves.count; i++)
+        if (replica_is_available(instance_at(world, &sentinel->slaves, i)))
+            *row++ = instance_at(world, &sentinel->slaves, i)->component;
+    return reply;
+}
+
 static void caller_heard(struct world *world, uint32_t id, uint32_t connection,
                          const struct message *request)
 {
@@ -242,6 +265,9 @@ static void caller_heard(struct world *world, uint32_t id, uint32_t connection,
         break;
     case RESP_GET_REPLICAS:
         answer = replicas_reply_build(world, id);
+        break;
+    case RESP_GET_TOPOLOGY:
+        answer = topology_reply_build(world, id);
         break;
     case RESP_GET_MASTER:
         answer.bytes = 33;

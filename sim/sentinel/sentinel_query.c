@@ -36,9 +36,9 @@ void caller_forget(struct world *world, struct caller *caller)
 
 /* One that does not read has no room for more, and is closed. */
 static void caller_say(struct world *world, uint32_t id, uint32_t connection, struct reply *reply,
-                       bool asked)
+                       uint16_t flags)
 {
-    struct message answer = {.bytes = reply->used, .type = RESP_ANSWER, .flags = !asked};
+    struct message answer = {.bytes = reply->used, .type = RESP_ANSWER, .flags = flags};
     void *to = reply->used == 0 ? NULL : payload_write(world, &answer, reply->used);
     if (to != NULL) {
         memcpy(to, reply_bytes(reply), reply->used);
@@ -47,7 +47,8 @@ static void caller_say(struct world *world, uint32_t id, uint32_t connection, st
     reply_release(reply);
 }
 
-void callers_hear(struct world *world, uint32_t id, const char *channel, const struct text *words)
+void callers_hear(struct world *world, uint32_t id, const char *channel, const struct text *words,
+                  uint16_t flags)
 {
     const struct vector *callers = &sentinel_at(world, id)->callers;
     for (uint32_t i = 0; i < callers->count; i++) {
@@ -58,7 +59,7 @@ void callers_hear(struct world *world, uint32_t id, const char *channel, const s
             struct reply reply = {.world = world, .protocol = caller->protocol};
             if (listening_hears(&reply, &caller->listening, by, string_of(channel),
                                 (struct string){words->at, (uint32_t)words->used}))
-                caller_say(world, id, caller->connection, &reply, false);
+                caller_say(world, id, caller->connection, &reply, RESP_EVENT_PUSHED | flags);
         }
     }
 }
@@ -294,7 +295,7 @@ void sentinel_heard(struct world *world, uint32_t id, struct caller *caller,
                                    .reply = &reply};
     uint32_t connection = caller->connection;
     run(&query);
-    caller_say(world, id, connection, &reply, true);
+    caller_say(world, id, connection, &reply, 0);
 }
 
 /* --- `tell` -------------------------------------------------------------------------------------

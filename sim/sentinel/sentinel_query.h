@@ -43,7 +43,8 @@ void sentinel_heard(struct world *world, uint32_t id, struct caller *caller,
                     const struct message *request);
 void caller_forget(struct world *world, struct caller *caller);
 /* Something happened: to those who listen to the channel of this name. */
-void callers_hear(struct world *world, uint32_t id, const char *channel, const struct text *words);
+void callers_hear(struct world *world, uint32_t id, const char *channel, const struct text *words,
+                  uint16_t flags);
 /* "ERR wrong number of arguments for 'sentinel|master' command" */
 void sentinel_refuse_count(struct sentinel_query *query, const char *part);
 

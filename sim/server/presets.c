@@ -17,7 +17,8 @@
 
 #define TOMCAT_WEBSOCKET_BYTES 72671u
 #define STOMP_WEBSOCKET_BYTES  96000u
-#define TOMCAT_HTTP_BYTES      18000u /* TRUTH ws.mem-per-conn.tomcat-http */
+#define TOMCAT_HTTP_BYTES      18000u  /* TRUTH ws.mem-per-conn.tomcat-http */
+#define TOMCAT_ASYNC_BYTES     104000u /* TRUTH ws.mem-per-conn.tomcat-long-poll */
 #define LOOPS_AUTO             0u
 #define REACTOR_MIN_LOOPS      4u
 
@@ -127,6 +128,9 @@ const struct preset server_presets[] = {
     ROW(STOMP, MESSAGE_COST, 95 * US_NS),
     ROW(STOMP, DELIVERY_COST, 30 * US_NS),
     ROW(STOMP, DEFLATE_COST, 65 * US_NS),
+    /* Spring opens a plain subscription, which ignores the Sentinels' events
+     * (StandaloneConnectionProvider.getConnection). */
+    {SERVER_LETTUCE + LETTUCE_CLIENT, 1, SERVER_FOLLOW_FAILOVER, 0},
     {0, 0, 0, 0},
 };
 
@@ -161,4 +165,12 @@ uint64_t server_http_connection_bytes(const struct world *world, uint32_t id)
     const bool is_preset = (stack == STACK_TOMCAT && bytes == TOMCAT_WEBSOCKET_BYTES) ||
                            (stack == STACK_STOMP && bytes == STOMP_WEBSOCKET_BYTES);
     return is_preset ? TOMCAT_HTTP_BYTES : bytes;
+}
+
+uint64_t server_long_poll_bytes(const struct world *world, uint32_t id)
+{
+    const uint64_t idle_bytes = server_http_connection_bytes(world, id);
+    if (!server_stack_is_tomcat(parameter_get(world, id, SERVER_STACK)))
+        return idle_bytes;
+    return idle_bytes + TOMCAT_ASYNC_BYTES - TOMCAT_HTTP_BYTES;
 }

@@ -394,6 +394,8 @@ void channel_socket(struct world *world, uint32_t id, uint32_t channel, uint32_t
 /* It has a request. */
 void channel_busy(struct world *world, uint32_t id, uint32_t channel);
 /* The socket is closed or gone; the row too, once no job holds it. */
+/* Raises the heap that the connection holds to `bytes`, unless it holds that much already. */
+void channel_grow_heap(struct world *world, uint32_t id, struct channel *s, uint32_t bytes);
 void channel_drop(struct world *world, uint32_t id, uint32_t channel);
 void channel_job_over(struct world *world, uint32_t id, uint32_t channel);
 void idle_time_out(struct world *world, uint32_t id);
@@ -539,6 +541,8 @@ bool server_tell(struct world *world, uint32_t id, const struct command *words, 
 
 /* Returns the heap of a connection that is not a WebSocket. */
 uint64_t server_http_connection_bytes(const struct world *world, uint32_t id);
+/* The heap of a connection whose request is waiting. Tomcat keeps that request's buffers. */
+uint64_t server_long_poll_bytes(const struct world *world, uint32_t id);
 
 /* --- server_rows.c, server_metrics.c -------------------------------------------------------- */
 extern const unsigned server_metric_count;

@@ -28,6 +28,9 @@ bool position_parks(struct world *world, uint32_t id, uint32_t job)
     j->state = JOB_PARKED;
     j->event = world_at(world, next_move(world, j->sent_ns, j->every_ns), id, SERVER_EVENT_MOVED,
                         &payload);
+    /* The next poll follows at once, so the connection keeps this memory until it closes. */
+    channel_grow_heap(world, id, channel_at(world, server_of(world, id), j->channel),
+                      (uint32_t)server_long_poll_bytes(world, id));
     work_park(world, id, job);
     return true;
 }

@@ -189,6 +189,14 @@ static void channel_preface(struct world *world, uint32_t id, uint32_t channel)
     tcp_send(world, s->socket, id, &settings);
 }
 
+void channel_grow_heap(struct world *world, uint32_t id, struct channel *s, uint32_t bytes)
+{
+    if (s->socket == 0 || bytes <= s->heap_bytes)
+        return;
+    s->heap_taken = heap_take(world, id, bytes - s->heap_bytes);
+    s->heap_bytes = bytes;
+}
+
 /* A WebSocket needs conn_memory in all, and more if it compresses. */
 static void channel_allocate_websocket(struct world *world, uint32_t id, struct channel *s,
                                        bool compresses)
@@ -196,10 +204,7 @@ static void channel_allocate_websocket(struct world *world, uint32_t id, struct 
     uint32_t bytes = (uint32_t)parameter_get(world, id, SERVER_CONN_MEMORY);
     if (compresses)
         bytes += deflate_open(world, id, s);
-    if (bytes <= s->heap_bytes)
-        return;
-    s->heap_taken = heap_take(world, id, bytes - s->heap_bytes);
-    s->heap_bytes = bytes;
+    channel_grow_heap(world, id, s, bytes);
 }
 
 COLD void channel_upgrade(struct world *world, uint32_t id, uint32_t channel, uint32_t job)
