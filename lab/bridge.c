@@ -8,6 +8,8 @@
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/input/dispatch.h"
 #include "lab/app/input/timeline_drag.h"
+#include "lab/app/open/home.h"
+#include "lab/app/open/home_experiments.h"
 #include "lab/app/input/update.h"
 #include "lab/app/pictures/code.h"
 #include "lab/app/explore/tradeoffs/json.h"
@@ -247,6 +249,20 @@ static void write_location(struct json *json, const char *key, const struct mode
         json_null(json, key);
 }
 
+/* Only the built-in lessons and the experiments on home have a static page. */
+static void write_article(struct json *json, const struct model *model)
+{
+    const struct home_experiments *experiments = home_get_experiments(model);
+    const struct experiment *shown = explore_get_state(model)->experiment;
+    char name[LINE_BYTES] = "";
+    if (flow_active(model) && home_of(model)->topic[flow_lesson_index(model)])
+        text_add(&TEXT(name), flow_of(model)->lesson->id);
+    for (uint32_t i = 0; !flow_active(model) && shown && i < experiments->count; i++)
+        if (strcmp(experiments->items[i]->name, shown->name) == 0)
+            text_printf(&TEXT(name), "explore-%s", shown->name);
+    json_string(json, "article", name);
+}
+
 void bridge_report(struct screen_loop *screen)
 {
     struct model *model = &screen->model;
@@ -260,6 +276,7 @@ void bridge_report(struct screen_loop *screen)
     write_location(&json, "place", model, location_append_place);
     location_title_add(&TEXT(title), model);
     json_string(&json, "title", title);
+    write_article(&json, model);
     json_string(&json, "language", tr(model->language, "en", "ko"));
     json_string(&json, "screen", model->screen->name);
     json_bool(&json, "isPhoneLayout", model->screen->shows & SHOWS_PHONE);

@@ -25,6 +25,7 @@
 #include "lab/screens.h"
 #include "lab/screens/lesson/flow/flow.h"
 #include "lab/screens/lesson/meeting/guest.h"
+#include "lab/screens/lesson/meeting/meeting.h"
 #include "lab/screens/on_call/on_call.h"
 #include "lab/screens/on_call/screen.h"
 #include "lab/tui/term/host.h"
@@ -266,6 +267,9 @@ static const struct {
              [STEP_VARY] = {"fix", {{"Fix", "해결"}}},
              [STEP_WORK] = {"work", {{"At work", "실무"}}}};
 
+/* A running meeting has an address of its own, so that the browser's Forward returns to it. */
+#define RESUME_STEP "resume"
+
 static const struct list {
     const char *name, *screen;
     struct words title;
@@ -336,6 +340,8 @@ bool location_address_add(struct text *to, const struct model *model)
         text_printf(to, "#%s&seed=%" PRIu64, oncall_incident(oncall)->id, oncall_seed(oncall));
     } else if (open_list(model)) {
         text_printf(to, "#list=%s", open_list(model)->name);
+    } else if (meeting_is_on(model) || model->screen == &discussion_screen) {
+        text_add(to, "#list=meeting&step=" RESUME_STEP);
     } else if (!flow->lesson && explore_is_shown(model)) {
         text_add(to, "#");
         if (!explore_append_url_parameters(to, explore_get_state(model)))
@@ -452,6 +458,9 @@ void location_restore(struct model *model, const struct address *address)
     for (const struct list *list = lists; list->name; list++)
         if (model->screen == model->screens[0] && strcmp(address->list, list->name) == 0)
             screen_enter(model, list->screen, 0);
+    if (model->screen == &meeting_screen && meeting_is_unfinished(model) &&
+        strcmp(address->step, RESUME_STEP) == 0)
+        meeting_resume(model);
     if (address->meets)
         invited_resume(model, address->part, address->question, address->round);
 }

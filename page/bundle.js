@@ -35,7 +35,7 @@ const policy = [
 /** @type {[RegExp, (match: string, name: string) => string][]} */
 const edits = [
   [/(?<="Content-Security-Policy" content=")[^"]*/, () => policy],
-  [/<meta (?:property="og|name="twitter):.*\n|<script defer.*\n|<a (?:id="one-file"|href="lessons).*?<\/a>/g, () => ''],
+  [/<meta (?:property="og|name="twitter):.*\n|<script defer.*\n|<a (?:id="one-file"|id="articles"|href="lessons).*?<\/a>/g, () => ''],
   [/icon\.svg/, () => toDataUrl('image/svg+xml', read('icon.svg'))],
   [/href="licenses.txt" target="_blank"/, () => `download="licenses.txt" href="${toDataUrl('text/plain', licenses)}"`],
   [/<link rel="stylesheet" href="(.*)">/g, (_, name) => `<style>${read(name)}</style>`],

@@ -155,18 +155,20 @@ static int compute_and_print_tradeoffs(struct explore *explore,
 {
     enum language language = command->screen.language;
     const struct explore_request *request = &command->request;
+    const char *change = find_change(explore->experiment, request);
     struct tradeoffs_report report;
     char table[EXPLORE_TABLE_BYTES] = "";
     struct error error = {0};
     if (!questions_count(explore->experiment))
         error_set(&error, ERROR_TRADEOFFS_NONE, 0, request->name);
-    else if (find_change(explore->experiment, request))
-        error_set(&error, ERROR_TRADEOFFS_CHANGE, 0, find_change(explore->experiment, request));
+    else if (change)
+        error_set(&error, ERROR_TRADEOFFS_CHANGE, 0, change);
     if (error.id) {
         error_add(why, &error, language);
         return STATUS_WRONG;
     }
     explore->tradeoffs.state = TRADEOFFS_OPEN;
+    explore->tradeoffs.computes_unlisted = command->prints_json;
     explore_request_rows(explore);
     while (explore_rows_simulate_time_slice(&explore->rows))
         continue;

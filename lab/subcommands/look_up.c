@@ -25,7 +25,7 @@ static void experiment_row_add(struct text *text, const struct experiment *exper
             text_add(text, " --tradeoffs");
         else
             text_printf(text, " --question %s", questions_get_name(experiment, row->question));
-        text_printf(text, "\n      %s\n", words);
+        text_printf(text, "\n      %s\n", row->name);
         return;
     }
     if (row->scene_number)
@@ -61,18 +61,19 @@ static void results_add(struct text *text, const struct model *model, const stru
                                             [FOUND_SYSTEM] = {{"Systems", "시스템"}},
                                             [FOUND_HELP] = {{"Reference", "레퍼런스"}},
                                             [FOUND_ERROR] = {{"Error messages", "오류 메시지"}}};
+    const struct found_row *end = found->rows + found->count;
     unsigned shown[FOUND_ERROR + 1] = {0};
     bool lessons_only = extent == LOOK_UP_LESSONS;
     unsigned max_rows = extent == LOOK_UP_BEST ? BEST_ROWS_PER_KIND : MAX_ROWS_PER_KIND;
     if (found->note && !lessons_only)
         text_printf(text, "%s\n", found->note);
-    for (enum found_kind kind = FOUND_LESSON; kind <= FOUND_ERROR; kind++)
-        for (const struct found_row *row = found->rows; row < found->rows + found->count; row++) {
-            if (row->kind != kind)
+    /* The kinds come in the order of their best rows, so the first result is that of home. */
+    for (const struct found_row *best = found->rows; best < end; best++) {
+        if (shown[best->kind] || (lessons_only && (found->note || best->kind != FOUND_LESSON)))
+            continue;
+        for (const struct found_row *row = best; row < end; row++) {
+            if (row->kind != best->kind || (lessons_only && !row->is_subject))
                 continue;
-            if (lessons_only &&
-                (found->note || row->kind != FOUND_LESSON || row->score < SCORE_SUBJECT))
-                break;
             if (shown[row->kind]++ == 0)
                 text_printf(text, "%s%s\n", text->used || lessons_only ? "\n" : "",
                             headings[row->kind].in[model->language]);
@@ -81,6 +82,7 @@ static void results_add(struct text *text, const struct model *model, const stru
             else if (shown[row->kind] == max_rows + 1 && extent != LOOK_UP_BEST)
                 text_add(text, "  ...\n");
         }
+    }
 }
 
 bool look_up(const char *words, enum look_up_extent extent, struct text *to, enum language language)

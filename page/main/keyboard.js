@@ -9,6 +9,8 @@ import {onState, state} from './state.js';
 import {isTouchDevice, terminal} from './terminal.js';
 
 const CURSOR_MODE = 25;
+/** With Ctrl, these paste, find, reload, focus the address, bookmark, print and zoom. */
+const BROWSER_SHORTCUTS = ['KeyV', 'KeyF', 'KeyR', 'KeyL', 'KeyD', 'KeyP', 'Minus', 'Equal', 'Digit0'];
 let inField = false;
 let keyboardWanted = false;
 
@@ -18,7 +20,7 @@ function isForBrowser(event) {
   if (/^F([2-9]|1\d)$/.test(event.key)) return true;
   if (event.altKey && event.key.startsWith('Arrow')) return true;
   if (!event.ctrlKey || event.altKey) return false;
-  return ['KeyV', 'Minus', 'Equal', 'Digit0'].includes(event.code) || (event.code === 'KeyC' && terminal.hasSelection());
+  return BROWSER_SHORTCUTS.includes(event.code) || (event.code === 'KeyC' && terminal.hasSelection());
 }
 
 /** Call it when a picture is complete. */

@@ -1,4 +1,5 @@
 // Where the page begins: connects the bar, the window and the terminal to the lab.
+import {followArticles} from './articles.js';
 import {showCopyButtons} from './copy.js';
 import {listenToField} from './field.js';
 import {downloadProgress, takeFiles, takePastedProgress} from './files.js';
@@ -88,6 +89,7 @@ function begin() {
   listenToMenu();
   listenToDrops();
   followHistory(isEmbedded);
+  followArticles();
   followPreferences();
   followVisibility();
   followForReaders();

@@ -28,6 +28,7 @@
  * @typedef {object} State
  * @property {string | null} address '#1&step=watch', '' for home, or null if the screen has none
  * @property {string | null} place The address without Explore's settings, faults and tour stop.
+ * @property {string} article The static page about this screen's lesson or experiment, or ''.
  * @property {string} title
  * @property {'en' | 'ko'} language
  * @property {string} screen
@@ -45,7 +46,7 @@
 
 /** @type {State} */
 export const state = {
-  address: null, place: null, title: '', language: 'en', screen: '', isPhoneLayout: false, isRunning: false, hasRun: false,
+  address: null, place: null, article: '', title: '', language: 'en', screen: '', isPhoneLayout: false, isRunning: false, hasRun: false,
   usesTab: false, experiment: null, code: '', field: null, text: '', targets: [], commands: [],
 };
 

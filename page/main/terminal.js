@@ -9,6 +9,7 @@ const FONTS = 'Menlo, Consolas, "DejaVu Sans Mono", "Liberation Mono", "Roboto M
 const KOREAN_FONT = 'Outage Hangul';
 const SET_BACKGROUND = 11; // the number of the OSC sequence
 const SCREEN_REPORT = 7770; // the lab's own sequence: COLUMNS;LANGUAGE
+const MAX_ROOMY_FONT = 32; // A large window is often a shared screen, so its text grows with it.
 const MAX_FONT = 16, MIN_FONT = 13, MIN_TOUCH_FONT = 15;
 const MAX_PHONE_COLUMNS = 60;
 const PHONE = {columns: 40, rows: 28};
@@ -119,7 +120,7 @@ function phoneCells(smallest) {
 function chooseCells() {
   terminal.options.letterSpacing = 0;
   const smallest = isTouchDevice() ? MIN_TOUCH_FONT : MIN_FONT;
-  const cells = shrinkUntil(ROOMY, MAX_FONT, smallest) ?? shrinkUntil(LEAST, MAX_FONT, smallest);
+  const cells = shrinkUntil(ROOMY, MAX_ROOMY_FONT, smallest) ?? shrinkUntil(LEAST, MAX_FONT, smallest);
   if (cells) return cells;
   // A picture in a blog is seen whole.
   if (location.hash.includes('&embed')) return shrinkUntil(LEAST, smallest, 3) ?? LEAST;

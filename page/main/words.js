@@ -8,6 +8,7 @@ const WORDS = {
     '백엔드 개발자를 위한 장애 연습실입니다. Redis, 데이터베이스, 로드 밸런서에 장애가 나면 어떻게 될지 예측하고 시뮬레이션으로 확인합니다.'],
   share: ['Share', '공유'],
   start: ['Home', '홈'],
+  articles: ['Read as a page', '글로 읽기'],
   menu: ['Files', '파일'],
   keyboard: ['Keyboard', '키보드'],
   open: ['Open a file', '파일 열기'],

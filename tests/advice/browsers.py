@@ -86,9 +86,9 @@ class Browsers:
                 user.sendall(self.request)
             for user in batch:
                 response = b""
-                while not response.endswith(b"\r\n\r\n"):
+                while b"\r\n\r\n" not in response:  # A server may push a frame right behind its response.
                     response += receive_some(user, 4096)
-                expect_match(r"\AHTTP/1.1 101", response.decode())
+                expect_match(r"\AHTTP/1.1 101", response.decode("latin-1"))
                 self.compressed = b"permessage-deflate" in response
                 self.users.append(user)
 

@@ -1,4 +1,4 @@
-"""Builds the system of a cell's script from Redis, Sentinel, Tomcat with Lettuce, HAProxy and keepalived, and injects its fault."""
+"""Builds the system of a cell's script from Redis, Sentinel or Cluster, Tomcat with Lettuce, HAProxy and keepalived, and injects its faults."""
 import itertools
 import re
 import signal
@@ -20,18 +20,23 @@ REDIS_PORT, SENTINEL_PORT, HTTP_PORT = 6379, 26379, 8080
 MIN_OUTAGE_S = 0.4
 # A system that has served nothing for this long at the end of the run is down.
 DOWN_AFTER_S = 3
-SPRING_PROPERTIES = {"calls_timeout": "timeout", "redis_timeout": "timeout", "lettuce.read-from": "lettuce.read-from"}
+SPRING_PROPERTIES = {"calls_timeout": "timeout", "redis_timeout": "timeout", "lettuce.read-from": "lettuce.read-from",
+                     "cluster.refresh.period": "lettuce.cluster.refresh.period"}
 # These are the lab's defaults, which a script leaves out.
 BALANCER_DEFAULTS = {"inter": "2s", "fall": "3", "rise": "2", "retries": "3", "redispatch": "yes", "timeout_connect": "1s",
                      "timeout_server": "0s", "httpchk": "/", "advert_int": "1s", "on_marked_down": "none", "policy": "roundrobin"}
-CLIENT_DEFAULTS = {"connections": "50", "timeout": "1s"}
+CLIENT_DEFAULTS = {"connections": "50", "timeout": "1s", "start": "0s"}
+# The successes of the run's last seconds give its final throughput.
+THROUGHPUT_WINDOW_S = 3
 
 
 @dataclass(frozen=True)
 class Outcome:
     downtime_s: float
-    # The acknowledged writes that the final master lacks, or None if no master is running.
+    # The acknowledged writes that the final master lacks, or None if there is no single master.
     lost: int | None
+    failed: int
+    throughput: float
 
 
 def downtime_s(successes: list[float], fault: float, end: float) -> float:
@@ -51,10 +56,13 @@ class Deployment:
         self.addresses = {name: self.hosts[component.host].address for name, component in script.components.items()}
         self.processes: dict[str, Process] = {}
         self.client = next(client for client in script.of_kind("client") if client.settings.get("op", "http") == "http")
+        self.is_cluster = any(words[0] == "cluster" for _, words in script.commands)
         starters = {"store": self._start_redis, "sentinel": self._start_sentinel, "server": self._start_server, "balancer": self._start_haproxy}
         for kind, start in starters.items():
             for component in script.of_kind(kind):
                 start(component)
+            if kind == "store" and self.is_cluster:
+                self._create_cluster()
         for balancer in script.of_kind("balancer"):
             if "standby" in balancer.settings:
                 self._start_keepalived(balancer)
@@ -76,9 +84,26 @@ class Deployment:
     def _start_redis(self, store: Component) -> None:
         lines = ["protected-mode no", f"dir {store.name}"]
         for name, value in store.settings.items():
+            if name == "cluster-node-timeout":
+                value = f"{quantity(value) * 1000:.0f}"
             lines.append(f"replicaof {self.addresses[value]} {REDIS_PORT}" if name == "replicaof" else f'{name} "{value}"')
         process = self._start(store, "redis-server", self.workspace.write(f"{store.name}/redis.conf", "\n".join(lines)))
         self.workspace.wait_for_output(process, "Finished with success" if "replicaof" in store.settings else "Ready to accept")
+
+    def _create_cluster(self) -> None:
+        _, (_, _, names, *options) = self.script.first("cluster")
+        masters = [self.script.components[name] for name in names.split(",")]
+        replicas = [self.script.components[name] for option in options for name in option.removeprefix("replicas=").split(",")]
+        host = self.hosts[masters[0].host]
+        address = {name: f"{self.addresses[name]}:{REDIS_PORT}" for name in self.addresses}
+        host.run("redis-cli", "--cluster", "create", *(address[master.name] for master in masters), "--cluster-yes")
+        for master, replica in zip(masters, replicas):
+            host.run("redis-cli", "--cluster", "add-node", address[replica.name], address[master.name], "--cluster-slave",
+                     "--cluster-master-id", self._redis_cli(master, "CLUSTER", "MYID").strip())
+            self.workspace.wait_for_output(self.processes[replica.name], "Finished with success")
+        for node in masters + replicas:
+            self.workspace.wait(lambda: "cluster_state:ok" in self._redis_cli(node, "CLUSTER", "INFO")
+                                and self._redis_cli(node, "CLUSTER", "NODES").count("slave") == len(replicas), f"{node.name} to know the cluster")
 
     def _start_sentinel(self, sentinel: Component) -> None:
         settings = dict(sentinel.settings)
@@ -95,13 +120,16 @@ class Deployment:
         settings = server.settings
         expect_equal(settings.get("redis_client"), "lettuce", f"the Redis client of {server.name}")
         redis = {key: settings[name] for name, key in SPRING_PROPERTIES.items() if settings.get(name, "none") != "none"}
-        if settings.get("via"):
+        if self.is_cluster:
+            redis["cluster.nodes"] = ",".join(f"{self.addresses[name]}:{REDIS_PORT}" for name in settings["via"].split(","))
+        elif settings.get("via"):
             redis["sentinel.master"] = "shop"
             redis["sentinel.nodes"] = ",".join(f"{self.addresses[name]}:{SENTINEL_PORT}" for name in settings["via"].split(","))
         else:
             redis["host"] = self.addresses[settings["calls"]]
         *launcher, classpath, main = java(self.workspace, "outage.tradeoffs.OrderServer")
         properties = [f"server.address={self.addresses[server.name]}", f"server.port={HTTP_PORT}"]
+        properties.append(f"order.bytes={quantity(settings.get('calls_value', '100B')):.0f}")
         properties += [f"spring.data.redis.{name}={value}" for name, value in redis.items()]
         # Java looks up the name of its host, and the namespace has no DNS server.
         no_dns = "-Djdk.net.hosts.file=/etc/hosts"
@@ -157,42 +185,50 @@ class Deployment:
                 self.processes[name].popen.send_signal(signal.SIGSTOP)
                 self.workspace.sleep(quantity(duration))
                 self.processes[name].popen.send_signal(signal.SIGCONT)
+            case ["cut" | "heal" as verb, first, second]:
+                for host, other in itertools.permutations((self.hosts[first], self.hosts[second])):
+                    (host.cut_link if verb == "cut" else host.heal_link)(other)
             case _:
                 expect(False, f"the fault `{' '.join(fault)}` has no real counterpart")
 
     def _count_lost(self, acknowledged: set[str]) -> int | None:
+        if self.is_cluster:
+            return None
         running = [store for store in self.script.of_kind("store") if self.processes[store.name].running()]
         masters = [store for store in running if self._redis_cli(store, "ROLE").startswith("master")]
         expect(len(masters) <= 1, "the run ended with two masters")
         return len(acknowledged - set(self._redis_cli(masters[0], "KEYS", "*").split())) if masters else None
 
-    def run(self, scale: float) -> Outcome:
-        fault_s, fault = self.script.first("kill", "power-cut", "destroy", "pause")
+    def run(self) -> Outcome:
         settings = CLIENT_DEFAULTS | self.client.settings
         # The load must keep its schedule when hundreds of Tomcat's threads wake up at once.
         program = ("nice", "-n", "-15", sys.executable, Path(__file__).with_name("http_load.py"))
         load = self._start(self.client, *program, self.addresses[settings["to"]], HTTP_PORT,
-                           quantity(settings["rate"]) * scale, settings["connections"], quantity(settings["timeout"]), self.script.length_s + 10)
+                           quantity(settings["rate"]), settings["connections"], quantity(settings["timeout"]), self.script.length_s + 10)
         self.workspace.wait_for_output(load, "^ok")
-        self.workspace.sleep(fault_s)
+        start = time.monotonic() - quantity(settings["start"])
+        faults = self.script.faults()
+        self.workspace.sleep(start + (faults[0][0] if faults else 0) - time.monotonic())
         for sentinel in self.script.of_kind("sentinel"):
             expect("+try-failover" not in self.processes[sentinel.name].output(), "a failover began before the fault; the machine is too busy")
         warm_up = len(load.output())
-        began = time.monotonic()
-        end = began + self.script.length_s - fault_s
-        self._inject(fault)
+        began, end = time.monotonic(), start + self.script.length_s
+        for time_s, fault in faults:
+            self.workspace.sleep(start + time_s - time.monotonic())
+            self._inject(fault)
         self.workspace.sleep(end - time.monotonic())
         expect(load.running(), f"the load ended early:\n{load.output()[-2000:]}")
         load.kill()
         expect("late" not in load.output()[warm_up:], "the load fell behind its schedule; the machine is too busy")
         successes = {key: float(moment) for key, moment in re.findall(r"^ok (\S+) (\S+)\n", load.output(), re.MULTILINE)}
-        return Outcome(downtime_s(list(successes.values()), began, end), self._count_lost(set(successes)))
+        return Outcome(downtime_s(list(successes.values()), began, end), self._count_lost(set(successes)), load.output().count("failed"),
+                       sum(end - THROUGHPUT_WINDOW_S < moment <= end for moment in successes.values()) / THROUGHPUT_WINDOW_S)
 
 
-def run_column(workspace: Workspace, table: Table, column: str, scale: float = 1) -> dict[str, Outcome]:
-    """Runs the options side by side, with their request rates multiplied by `scale`."""
+def run_column(workspace: Workspace, table: Table, column: str) -> dict[str, Outcome]:
+    """Runs the options side by side."""
     scripts = [Script(table.cell(option, column).script) for option in table.options]
     with Workspace(workspace) as parent, ThreadPoolExecutor(len(scripts)) as pool:
         # All are ready before the first load starts, because a starting JVM would delay the others.
         deployments = list(pool.map(Deployment, [parent.enter_context(Workspace(parent)) for _ in scripts], scripts))
-        return dict(zip(table.options, pool.map(lambda deployment: deployment.run(scale), deployments)))
+        return dict(zip(table.options, pool.map(Deployment.run, deployments)))

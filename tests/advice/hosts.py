@@ -54,6 +54,13 @@ class Host(Namespace):
         self._processes.append(process)
         return process
 
+    def cut_link(self, other: "Host") -> None:
+        """Sends the packets for `other` to a hardware address that does not exist, so that they vanish without an error."""
+        self.ip(f"neighbor replace {other.address} lladdr 02:00:00:00:00:01 dev eth0 nud permanent")
+
+    def heal_link(self, other: "Host") -> None:
+        self.ip(f"neighbor delete {other.address} dev eth0")
+
     def cut_power(self) -> None:
         """Unplugs the host before its programs end, so that no peer receives a FIN or a reset."""
         self.network.ip(f"link set {self._port} nomaster")

@@ -1,4 +1,4 @@
-"""Sends GET /0, /1, ... at a constant rate, whatever the responses, and prints the number and time of each success."""
+"""Sends GET /0, /1, ... at a constant rate, whatever the responses, and prints the number and time of each success and failure."""
 import argparse
 import asyncio
 import time
@@ -35,8 +35,10 @@ class Client:
                     if b"connection: close" not in head:
                         self.idle.append((reader, writer))
                         return
+                else:
+                    print(f"failed /{number} {time.monotonic()}", flush=True)
         except (OSError, asyncio.IncompleteReadError):
-            pass
+            print(f"failed /{number} {time.monotonic()}", flush=True)
         if writer:
             writer.close()
 

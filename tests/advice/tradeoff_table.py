@@ -131,17 +131,19 @@ class Comparison:
     table: str
     measure: Measure
     quick: bool
+    # The experiment's question, or "" for the one that --tradeoffs prints.
+    question: str
 
 
 COMPARISONS: list[Comparison] = []
 UNMEASURED: dict[tuple[str, str, str | None], str] = {}
 
 
-def comparison(table: str, quick: bool = False) -> Callable[[Measure], Measure]:
+def comparison(table: str, quick: bool = False, question: str = "") -> Callable[[Measure], Measure]:
     """Registers a function that measures columns of a table. A quick one runs in CI, so it must pass on a busy machine."""
 
     def register(measure: Measure) -> Measure:
-        COMPARISONS.append(Comparison(table, measure, quick))
+        COMPARISONS.append(Comparison(table, measure, quick, question))
         return measure
 
     return register

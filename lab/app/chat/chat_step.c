@@ -397,6 +397,7 @@ bool chat_step_begin(struct model *model, const char *bytes, size_t count)
     for (uint32_t i = 0; step->people_count && i < chats->alias_count && i < ALIASES_MOST; i++)
         names[known++] = chats->aliases[i].chat;
     char *joined = link_lines_joined(bytes, count);
+    step->chat.splits_questions = step->reader->prepare_questions != NULL;
     chat_read(&step->chat, joined ? joined : bytes, count, names, known);
     bool printed = joined != NULL;
     free(joined);
@@ -407,6 +408,8 @@ bool chat_step_begin(struct model *model, const char *bytes, size_t count)
                    CHAT_LINES);
         return true;
     }
+    if (step->reader->prepare_questions)
+        step->reader->prepare_questions(model, &step->chat);
     if (step->chat.count == 0)
         return step->chat.notices > 0;
     sift(model, chats);

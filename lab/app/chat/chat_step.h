@@ -39,6 +39,8 @@ struct chat_reader {
     /* True: a new name joins the people while there is room, and nobody is asked.  NULL: only
      * where nobody is known. */
     bool (*open)(const struct model *model);
+    /* May be NULL.  With it, each question gets a line of its own, which this may then edit. */
+    void (*prepare_questions)(const struct model *model, struct chat *chat);
     /* May be NULL.  Before names are looked at: a line that the lab itself printed for the chat may
      * change its name and text.  False leaves it out, for the reason in `why`. */
     bool (*unwrap)(const struct model *model, struct chat_line *line, struct text *why);

@@ -57,13 +57,18 @@ bool for_chat_append_link(struct text *to, const char *address)
 void for_chat_link(struct model *model, const char *words, const char *address)
 {
     struct text answer = answer_begin(model, LINK, words);
+    const char *copied = answer.at + answer.used;
+    /* The others get only what is copied, so the instructions belong to it. */
     if (link_is_page_local())
-        text_add(&answer, tr(model->language, "The others paste it on their own home screen.\n\n",
-                             "받은 사람은 자기 홈 화면에 붙여 넣으면 됩니다.\n\n"));
-    const char *link = answer.at + answer.used;
+        text_add(&answer,
+                 tr(model->language,
+                    "Open outage.html (I will send the file if you do not have it), and paste "
+                    "this message on its home screen.\n\n",
+                    "outage.html을 열고(없으면 파일을 보내 드릴게요) 홈 화면에 이 메시지를 붙여 "
+                    "넣으세요.\n\n"));
     shown_link_of(model)->at = answer.used;
     for_chat_append_link(&answer, address);
-    host_copy(link);
+    host_copy(copied);
 }
 
 void for_chat_line(struct model *model, const char *words, const char *line)

@@ -51,9 +51,10 @@ struct tradeoffs_view {
     enum { TRADEOFFS_CLOSED, TRADEOFFS_OPEN, TRADEOFFS_WATCHED /* Esc returns to it. */ } state;
     int question;
     struct tradeoffs_cell cursor;
-    bool has_cursor;     /* In a lesson, Enter leads on until the learner selects a figure. */
-    bool follows_cursor; /* If the table has to scroll, it keeps the cursor in view. */
-    int field;           /* The one that is being edited. */
+    bool has_cursor;        /* In a lesson, Enter leads on until the learner selects a figure. */
+    bool follows_cursor;    /* If the table has to scroll, it keeps the cursor in view. */
+    bool computes_unlisted; /* JSON also has the `unlisted` options and columns. */
+    int field;              /* The one that is being edited. */
     struct script_fields fields_before; /* Esc restores them. */
 };
 

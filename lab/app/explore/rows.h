@@ -11,7 +11,7 @@
 #include "lab/course/experiment/tradeoffs.h"
 
 #define EXPLORE_WANTED_ROWS TRADEOFFS_CELLS
-#define EXPLORE_CACHED_ROWS 50
+#define EXPLORE_CACHED_ROWS (2 * EXPLORE_WANTED_ROWS)
 
 struct explore_row {
     struct experiment_plan plan;

@@ -6,7 +6,7 @@
 #include "lab/course/experiment/experiment.h"
 
 #define HOME_FIRST_EXPERIMENT 2000u /* home.cursor of the first one. The others follow it. */
-#define HOME_HOOK_BYTES       256
+#define HOME_ALL_QUESTIONS    1003u /* home.cursor of the row after the last one. */
 
 struct home_experiments {
     struct experiment *items[EXPERIMENTS_BUILT_IN_MAX];
@@ -24,7 +24,7 @@ struct home_experiments *home_get_experiments(const struct model *model);
 void home_read_experiments(struct model *model);
 void home_release_experiments(struct model *model);
 
-/* Returns NULL if the cursor is on a lesson or on the meeting. */
+/* Returns NULL if the cursor is on another row. */
 const struct experiment *home_get_selected_experiment(const struct model *model);
 /* `index` is below `searchable_count`. On failure, the model's message has the reason. */
 void home_open_experiment(struct model *model, uint32_t index);

@@ -5,7 +5,8 @@
 #include "lab/app/model/field.h"
 #include "lab/app/model/screens.h"
 
-#define FOUND_MAX 100
+#define FOUND_MAX         100
+#define FOUND_ALL_ANSWERS 1 /* The screen opens with this list instead of the prompt. */
 
 /* Results are sorted in this order, and then by score. The first three are ranked together. */
 enum found_kind {
@@ -25,15 +26,17 @@ struct found_row {
     int scene_number;        /* The experiment's scene that matches, from 1, or 0. */
     int question;            /* Of an answer. */
     const struct words *tag; /* "setting", "metric" and so on. */
+    bool is_subject;         /* The lesson is about the query, and does not only mention it. */
     bool setting;
     bool subcommand;
-    char name[160];  /* A lesson's or an experiment's title, or the topic of a help page. */
+    char name[256];  /* A title, an answer's question, or the topic of a help page. */
     char words[512]; /* For a system, the name that opens it. */
 };
 
 struct found {
     char query[FIELD_BYTES];
-    const char *note; /* Says that the topic is not simulated; usually NULL. */
+    const char *note;      /* Says that the topic is not simulated; usually NULL. */
+    bool is_not_simulated; /* Without it, a note leads to a world that shows the topic. */
     struct found_row rows[FOUND_MAX];
     uint32_t count, cursor;
     bool more; /* Only the best FOUND_MAX results were kept. */

@@ -11,25 +11,26 @@
 #include "lab/base/paths/places.h"
 #include "lab/cli/manual.h"
 #include "lab/course/experiment/tradeoffs.h"
-#include "lab/course/lesson/annotations.h"
+#include "lab/app/search/excerpt.h"
 #include "lab/app/search/match.h"
-#include "lab/app/search/relevance.h"
-#include "lab/app/search/sentence.h"
 #include "lab/session/language/commands.h"
 
 #define MAX_PHRASES  24
-#define PHRASE_TERMS 2 /* A query with more terms is a sentence. */
+#define PHRASE_WORDS 3 /* A query with more words is a sentence. */
 #define HOOK_COLUMNS 60
-#define SCORE_TITLE  200
-#define SCORE_LISTED 1000 /* For the lessons and pages that topics.def names. */
+#define SCORE_NAME   100    /* For a page that has the query in its name. */
+#define SCORE_UNIT   100    /* A BM25 score of 1. */
+#define SCORE_LISTED 100000 /* For the lessons and pages that topics.def names. */
+#define WEAK_SHARE   0.4    /* A result below this share of the best score is not shown. */
 
 static const struct topic {
     const char *names, *lessons, *pages;
     struct words note;
+    bool is_missing;
 } topics[] = {
-#define TOPIC(names, lessons, pages)           {names, lessons, pages, {{NULL, NULL}}},
-#define MISSING(names, lessons, pages, en, ko) {names, lessons, pages, {{en, ko}}},
-#define SHOWN                                  MISSING
+#define TOPIC(names, lessons, pages)           {names, lessons, pages, {{NULL, NULL}}, false},
+#define MISSING(names, lessons, pages, en, ko) {names, lessons, pages, {{en, ko}}, true},
+#define SHOWN(names, lessons, pages, en, ko)   {names, lessons, pages, {{en, ko}}, false},
 #include "lab/app/search/topics.def"
 #undef TOPIC
 #undef MISSING
@@ -54,8 +55,7 @@ struct query {
     struct found *found;
     enum language language;
     const struct topic *topic; /* May be NULL. */
-    struct terms terms;
-    unsigned sentence_scores[HOME_LESSONS];
+    struct ranking ranking;
     struct phrases phrases; /* The topic's names, or else the query's words. */
     bool needs_all;         /* The phrases are words, and a result must contain each of them. */
 };
@@ -74,6 +74,20 @@ static void split(struct phrases *phrases, const char *list, const char *separat
     for (char *at = strtok_r(phrases->buffer, separators, &rest);
          at && phrases->count < MAX_PHRASES; at = strtok_r(NULL, separators, &rest))
         phrases->at[phrases->count++] = at;
+}
+
+/* Stop words are left out, so that "how to run a load test" finds the page on load tests. */
+static void split_into_words(struct phrases *phrases, const char *query)
+{
+    struct token_set tokens;
+    unsigned kept = 0;
+    split(phrases, query, " ,?!()");
+    for (unsigned i = 0; i < phrases->count; i++) {
+        tokens_collect(&tokens, phrases->at[i], strlen(phrases->at[i]));
+        if (tokens.count)
+            phrases->at[kept++] = phrases->at[i];
+    }
+    phrases->count = kept;
 }
 
 /* Prefers a topic that is named exactly.  Otherwise the longest name in the query decides, so that
@@ -102,11 +116,12 @@ static const struct topic *find_topic(const char *query, bool *exact)
 static unsigned listed_score(const struct query *query, const char *list, const char *name)
 {
     struct phrases names;
+    bool is_subject =
+        !query->needs_all || (query->found->note && query->phrases.count <= PHRASE_WORDS);
     split(&names, list, " ");
     for (unsigned i = 0; i < names.count; i++)
         if (strcmp(names.at[i], name) == 0)
-            return query->needs_all && !query->found->note ? MAX_PHRASES - i
-                                                           : SCORE_LISTED * (MAX_PHRASES - i);
+            return (is_subject ? SCORE_LISTED : 1) * (MAX_PHRASES - i);
     return 0;
 }
 
@@ -128,12 +143,13 @@ static enum found_kind get_sort_group(const struct found_row *row)
     return row->kind <= FOUND_EXPERIMENT ? FOUND_LESSON : row->kind;
 }
 
-/* Inserts a result at its rank. */
+/* Inserts a result at its rank.  Without `words`, the row keeps its own. */
 static void add_row(struct found *found, struct found_row row, const char *name, const char *words)
 {
     uint32_t at = 0;
     text_add(&TEXT(row.name), name);
-    text_add(&TEXT(row.words), words);
+    if (words)
+        text_add(&TEXT(row.words), words);
     /* A setting that several kinds share is listed once, because its page covers them all. */
     for (uint32_t i = 0; i < found->count && row.kind == FOUND_HELP; i++)
         if (found->rows[i].tag == row.tag && strcmp(found->rows[i].name, name) == 0)
@@ -150,45 +166,26 @@ static void add_row(struct found *found, struct found_row row, const char *name,
     found->rows[at] = row;
 }
 
-/* Both languages are searched, because Korean readers often type the English term. */
+static unsigned convert_score(const struct query *query, double score)
+{
+    return score < WEAK_SHARE * query->ranking.best ? 0 : (unsigned)(SCORE_UNIT * score);
+}
+
 static void search_lesson(const struct query *query, const struct lesson *lesson, uint32_t index)
 {
-    static char body[1 << 16];
-    struct text text = TEXT(body);
-    const struct lesson_text *shown = &lesson->text[query->language];
     const char *id = lesson->id + strspn(lesson->id, "0123456789");
-    unsigned score =
+    unsigned listed =
         query->topic ? listed_score(query, query->topic->lessons, id + (*id == '-')) : 0;
-    char words[512];
-    text_clear(&text);
-    snprintf(words, sizeof words, "%s", shown->asks);
-    for (unsigned language = 0; language < LANGUAGES; language++) {
-        const struct lesson_text *in = &lesson->text[language];
-        const struct annotation *term, *own;
-        score += text_score(query, in->title) ? SCORE_TITLE : 0;
-        for (uint32_t i = 0; (term = lesson_annotation(in, ANNOTATION_TERM, STEP_WORK, 0, i));
-             i++) {
-            score += text_score(query, term->text) ? SCORE_SUBJECT : 0;
-            own = lesson_annotation(shown, ANNOTATION_TERM, STEP_WORK, 0, i);
-            if (own && match_count(term->text, query->found->query))
-                snprintf(words, sizeof words, "%s: %s", own->text, own->detail);
-            text_printf(&text, "%s\n", term->detail);
-        }
-        text_printf(&text, "%s\n%s\n", in->title, in->asks);
-        for (unsigned step = 0; step < STEP_REVIEW; step++)
-            for (const struct block *block = in->blocks[step];
-                 block && block < in->blocks[step] + in->block_count[step]; block++)
-                if (block->words && block->kind != BLOCK_SOURCE)
-                    text_printf(&text, "%s\n", block->words);
-    }
-    score += query->sentence_scores[index];
-    unsigned mentions = text_score(query, body);
-    score += mentions < SCORE_SUBJECT ? mentions : SCORE_SUBJECT - 1;
-    if (score)
-        add_row(query->found,
-                (struct found_row){
-                    .kind = FOUND_LESSON, .score = score, .lesson = index, .tag = &lesson_tag},
-                shown->title, words);
+    struct found_row row = {.kind = FOUND_LESSON,
+                            .score = convert_score(query, query->ranking.lessons[index]),
+                            .lesson = index,
+                            .tag = &lesson_tag};
+    row.score += listed >= SCORE_LISTED ? listed : 0;
+    row.is_subject = listed >= SCORE_LISTED || ranking_is_subject(&query->ranking, index);
+    if (!row.score)
+        return;
+    excerpt_append_lesson(&TEXT(row.words), &query->ranking, lesson, query->language);
+    add_row(query->found, row, lesson->text[query->language].title, NULL);
 }
 
 static void append_both_languages(struct text *to, const struct words *words)
@@ -196,66 +193,39 @@ static void append_both_languages(struct text *to, const struct words *words)
     text_printf(to, "%s\n%s\n", words->in[LANGUAGE_EN], words->in[LANGUAGE_KO]);
 }
 
-/* A good answer comes right after the lessons that topics.def lists for the whole query. */
-static unsigned rank_relevance(unsigned relevance)
+static void add_answer(const struct query *query, const struct experiment *experiment,
+                       struct found_row row)
 {
-    return relevance >= RELEVANCE_STRONG ? SCORE_LISTED - 1 - RELEVANCE_MAX + relevance : relevance;
+    const struct tradeoffs *table = questions_get_table(experiment, row.question);
+    row.kind = FOUND_ANSWER;
+    row.tag = &answer_tag;
+    excerpt_append_answer(&TEXT(row.words), &query->ranking, table, query->language);
+    add_row(query->found, row, table->question.in[query->language], NULL);
 }
 
-/* An experiment has one answer, which is that of its best question. */
-static void search_tradeoffs(const struct query *query, const struct experiment *experiment,
-                             uint32_t index)
-{
-    unsigned best = 0;
-    int question = 0;
-    for (int i = 0; i < questions_count(experiment); i++) {
-        unsigned relevance = relevance_score_tradeoffs(&query->terms, experiment, i);
-        if (relevance > best) {
-            best = relevance;
-            question = i;
-        }
-    }
-    if (best)
-        add_row(query->found,
-                (struct found_row){.kind = FOUND_ANSWER,
-                                   .score = rank_relevance(best),
-                                   .experiment = index,
-                                   .question = question,
-                                   .tag = &answer_tag},
-                experiment->title.in[query->language],
-                questions_get_table(experiment, question)->question.in[query->language]);
-}
-
-/* An experiment has one row, which opens its best scene if that matches as well as the whole. */
+/* An experiment has one row, which opens its best scene, and a row for each of its answers. */
 static void search_experiment(const struct query *query, const struct experiment *experiment,
                               uint32_t index)
 {
-    char hook[HOME_HOOK_BYTES];
-    unsigned best = relevance_score_experiment(&query->terms, experiment);
-    int scene_number = 0;
-    for (unsigned language = 0; language < LANGUAGES && !query->needs_all; language++)
-        if (!best && text_score(query, experiment->title.in[language]))
-            best = RELEVANCE_STRONG;
-    for (int i = experiment->scene_count; i > 0; i--) {
-        unsigned relevance =
-            relevance_score_scene(&query->terms, experiment, &experiment->scenes[i - 1]);
-        if (relevance && relevance >= best) {
-            best = relevance;
-            scene_number = i;
-        }
+    const struct ranked_experiment *ranked = &query->ranking.experiments[index];
+    struct found_row row = {.kind = FOUND_EXPERIMENT,
+                            .score = convert_score(query, ranked->score),
+                            .experiment = index,
+                            .scene_number = ranked->scene_number,
+                            .tag = &experiment_tag};
+    for (int i = 0; i < questions_count(experiment); i++) {
+        unsigned score = convert_score(query, ranked->answers[i]);
+        if (score)
+            add_answer(query, experiment,
+                       (struct found_row){.score = score, .experiment = index, .question = i});
     }
-    if (scene_number)
-        text_add(&TEXT(hook), experiment->scenes[scene_number - 1].button.in[query->language]);
+    if (row.scene_number)
+        text_add(&TEXT(row.words),
+                 experiment->scenes[row.scene_number - 1].button.in[query->language]);
     else
-        home_append_experiment_teaser(&TEXT(hook), experiment, HOOK_COLUMNS, query->language);
-    if (best)
-        add_row(query->found,
-                (struct found_row){.kind = FOUND_EXPERIMENT,
-                                   .score = rank_relevance(best),
-                                   .experiment = index,
-                                   .scene_number = scene_number,
-                                   .tag = &experiment_tag},
-                experiment->title.in[query->language], hook);
+        home_append_experiment_teaser(&TEXT(row.words), experiment, HOOK_COLUMNS, query->language);
+    if (row.score)
+        add_row(query->found, row, experiment->title.in[query->language], NULL);
 }
 
 static void search_systems(const struct query *query)
@@ -283,7 +253,7 @@ static void search_page(const struct query *query, const struct words *tag, cons
 {
     char both[2048];
     snprintf(both, sizeof both, "%s\n%s\n%s", name, en, ko);
-    unsigned score = text_score(query, both) + (text_score(query, name) ? SCORE_SUBJECT : 0) +
+    unsigned score = text_score(query, both) + (text_score(query, name) ? SCORE_NAME : 0) +
                      (match_whole(name, query->found->query) ? SCORE_LISTED * 2 * MAX_PHRASES : 0) +
                      (query->topic ? listed_score(query, query->topic->pages, name) : 0);
     if (score)
@@ -339,40 +309,59 @@ static void search_errors(const struct query *query, const struct error_code *co
     }
 }
 
-bool search(struct model *model, const char *typed, struct found *found)
+static struct query *search_course(struct model *model, const char *typed, struct found *found)
 {
+    static struct query query; /* It is too large for the page's stack. */
+    char expanded[2 * FIELD_BYTES];
     bool exact;
-    struct query query = {
+    query = (struct query){
         .found = found, .language = model->language, .topic = find_topic(typed, &exact)};
     memset(found, 0, sizeof *found);
     text_add(&TEXT(found->query), typed + strspn(typed, " "));
     found->note = query.topic ? query.topic->note.in[model->language] : NULL;
+    found->is_not_simulated = query.topic && query.topic->is_missing;
     query.needs_all = !exact;
     /* The names of a missing topic are different products, not synonyms. */
-    if (!found->note)
-        terms_parse(&query.terms, typed);
     if (!found->note && exact)
         split(&query.phrases, query.topic->names, "|");
-    for (unsigned i = 0; !exact && i < query.terms.count; i++)
-        query.phrases.at[query.phrases.count++] = query.terms.words[i];
+    if (!exact)
+        split_into_words(&query.phrases, typed);
+    /* The first name of a topic is the one that the lessons use. */
+    text_printf(&TEXT(expanded), "%s, %s", typed, exact && !found->note ? query.phrases.at[0] : "");
+    ranking_compute(&query.ranking, model, expanded);
     for (uint32_t i = 0; i < home_of(model)->lesson_count; i++)
-        home_open(model, i);
-    if (!exact && (query.terms.count > PHRASE_TERMS || strchr(typed, '?')))
-        sentence_score_lessons(home_of(model), typed, query.sentence_scores);
-    for (uint32_t i = 0; i < home_of(model)->lesson_count; i++) {
-        const struct lesson *lesson = home_open(model, i);
-        if (lesson)
-            search_lesson(&query, lesson, i);
-    }
-    for (uint32_t i = 0; i < home_get_experiments(model)->searchable_count; i++) {
-        search_tradeoffs(&query, home_get_experiments(model)->items[i], i);
+        if (home_of(model)->lessons[i]->whole)
+            search_lesson(&query, home_of(model)->lessons[i], i);
+    for (uint32_t i = 0; i < home_get_experiments(model)->searchable_count; i++)
         search_experiment(&query, home_get_experiments(model)->items[i], i);
-    }
-    search_systems(&query);
-    search_reference(&query);
-    if (!query.topic || !exact) {
-        search_errors(&query, sim_errors);
-        search_errors(&query, lab_errors);
+    return &query;
+}
+
+void search_lessons_and_answers(struct model *model, const char *typed, struct found *found)
+{
+    search_course(model, typed, found);
+}
+
+bool search(struct model *model, const char *typed, struct found *found)
+{
+    struct query *query = search_course(model, typed, found);
+    search_systems(query);
+    search_reference(query);
+    if (query->needs_all) {
+        search_errors(query, sim_errors);
+        search_errors(query, lab_errors);
     }
     return found->count > 0;
+}
+
+void search_list_answers(struct model *model, struct found *found)
+{
+    static struct query query;
+    const struct home_experiments *experiments = home_get_experiments(model);
+    query = (struct query){.found = found, .language = model->language};
+    memset(found, 0, sizeof *found);
+    for (uint32_t i = 0; i < experiments->searchable_count; i++)
+        for (int k = 0; k < questions_count(experiments->items[i]); k++)
+            add_answer(&query, experiments->items[i],
+                       (struct found_row){.experiment = i, .question = k});
 }

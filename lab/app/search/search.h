@@ -5,10 +5,11 @@
 #include "lab/app/model/model.h"
 #include "lab/app/search/results.h"
 
-/* A lesson with this score is about the query, instead of only mentioning it. */
-#define SCORE_SUBJECT 100
-
 /* Replaces the contents of `found`, and returns false if there is nothing to show. */
 bool search(struct model *model, const char *query, struct found *found);
+/* Gives only the first part of those results, without the systems and the reference. */
+void search_lessons_and_answers(struct model *model, const char *query, struct found *found);
+/* Lists every answer, with an empty query. */
+void search_list_answers(struct model *model, struct found *found);
 
 #endif

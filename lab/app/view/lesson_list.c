@@ -8,9 +8,10 @@
 #include "lab/app/open/home_experiments.h"
 #include "lab/app/view/page.h"
 #include "lab/base/paths/places.h"
+#include "lab/course/experiment/tradeoffs.h"
 
 enum { TITLE_COLUMNS = 34, HOOK_COLUMNS = 59, TOPIC_COLUMNS = 12 };
-enum { MAX_ITEMS = HOME_ROWS + EXPERIMENTS_BUILT_IN_MAX + 1 };
+enum { MAX_ITEMS = HOME_ROWS + EXPERIMENTS_BUILT_IN_MAX + 2 };
 enum { NUMBER_COLUMNS = 3, CHAPTER_COLUMNS = 16 }; /* A chapter's columns include its number. */
 
 static const char *other_view_words(const struct model *model, uint32_t scroll_most)
@@ -105,7 +106,6 @@ struct layout {
     bool ruled;          /* There is room for a rule between the topics of a wide list. */
     int count, selected; /* `selected` is -1 if no row is. */
     int lessons, topic_columns;
-    char experiment_hooks[EXPERIMENTS_BUILT_IN_MAX][HOME_HOOK_BYTES];
     bool by_chapter, has_experiments;
 };
 
@@ -153,18 +153,22 @@ static void add_experiments(struct layout *layout, const struct model *model, ui
 {
     const struct home_experiments *experiments = home_get_experiments(model);
     enum language language = model->language;
-    int columns = hook_columns(layout) - (layout->form == LIST_WIDE ? TITLE_COLUMNS + 3 : 0);
+    struct item item = {
+        .topic = tr(language, "Experiments", "실험"), .mark = UI_LINE("▶"), .is_experiment = true};
     for (uint32_t i = 0; i < experiments->count; i++) {
-        home_append_experiment_teaser(&TEXT(layout->experiment_hooks[i]), experiments->items[i],
-                                      columns, language);
-        add_item(layout,
-                 (struct item){.topic = tr(language, "Experiments", "실험"),
-                               .mark = UI_LINE("▶"),
-                               .title = experiments->items[i]->title.in[language],
-                               .hook = layout->experiment_hooks[i],
-                               .is_experiment = true},
-                 selected == HOME_FIRST_EXPERIMENT + i);
+        const struct experiment *experiment = experiments->items[i];
+        item.title = experiment->title.in[language];
+        item.hook = questions_count(experiment)
+                        ? questions_get_table(experiment, 0)->question.in[language]
+                        : "";
+        add_item(layout, item, selected == HOME_FIRST_EXPERIMENT + i);
     }
+    item.mark = UI_LINE("?");
+    item.title = tr(language, "All questions", "모든 질문");
+    item.hook = tr(language, "Choose a question, and get its answer.",
+                   "질문을 고르면 바로 답을 보여 줍니다.");
+    if (experiments->count)
+        add_item(layout, item, selected == HOME_ALL_QUESTIONS);
     layout->has_experiments = experiments->count > 0;
 }
 

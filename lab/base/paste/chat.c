@@ -82,7 +82,8 @@ struct writer {
     bool quoted;     /* a row of a CSV file */
 };
 
-static void add(struct chat *chat, const struct writer *writer, const char *text)
+static void add_part(struct chat *chat, const struct writer *writer, const char *text,
+                     bool shares_line)
 {
     size_t bytes = strlen(text);
     bytes -= writer->quoted && bytes && text[bytes - 1] == '"';
@@ -96,10 +97,24 @@ static void add(struct chat *chat, const struct writer *writer, const char *text
     memcpy(line->name, writer->name, sizeof line->name);
     line->cut = !copy(line->text, sizeof line->text, text, bytes);
     line->timed = writer->clock[0];
+    line->shares_line = shares_line;
     line->mark = hash(hash(hash(HASH_START, line->name), writer->clock), text);
     for (uint32_t i = 0; line->timed && i < chat->count; i++) /* said twice in one minute */
         line->mark += chat->lines[i].mark == line->mark;
     chat->count++;
+}
+
+/* What follows the last question is its background, and stays with it. */
+static void add(struct chat *chat, const struct writer *writer, const char *text)
+{
+    const char *rest = text, *end;
+    while (chat->splits_questions && (end = strstr(rest, "? ")) && strchr(end + 1, '?')) {
+        char question[RAW_BYTES];
+        copy(question, sizeof question, rest, (size_t)(end + 1 - rest));
+        add_part(chat, writer, question, rest != text);
+        rest = end + 2;
+    }
+    add_part(chat, writer, rest, rest != text);
 }
 
 /* Meet, and Discord in a browser, give the name on one line and the time on the next. */

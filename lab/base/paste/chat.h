@@ -19,13 +19,15 @@ struct chat_line {
     uint64_t mark;              /* the same for the same writer, time and text */
     bool timed;                 /* the chat program gave its time */
     bool cut;                   /* it was longer than `text` */
+    bool shares_line;           /* It followed another question in the same line. */
 };
 
 struct chat {
     struct chat_line lines[CHAT_LINES];
     uint32_t count;
-    uint32_t notices; /* dates, "joined", "left": not among the lines */
-    bool too_many;    /* more lines followed */
+    uint32_t notices;      /* dates, "joined", "left": not among the lines */
+    bool too_many;         /* more lines followed */
+    bool splits_questions; /* The caller sets it to give each question a line of its own. */
 };
 
 /* Any bytes.  `name text` and a name on a line of its own count only for `names`. */

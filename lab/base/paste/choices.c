@@ -59,7 +59,7 @@ static struct phrase normalize(const char *message, char comma)
 {
     struct phrase phrase = {{0}};
     size_t used = 0;
-    for (const char *at = message; *at && used + (2 * SYLLABLE_BYTES) < sizeof phrase.text;) {
+    for (const char *at = message; *at && used + (3 * SYLLABLE_BYTES) < sizeof phrase.text;) {
         ucs4_t sign = 0;
         size_t bytes = (size_t)u8_mbtouc(&sign, (const uint8_t *)at, strlen(at));
         bool in_number = at > message && is_digit(at[-1]) && is_digit(at[1]);
@@ -69,6 +69,10 @@ static struct phrase normalize(const char *message, char comma)
         } else if (starts_with(at, "전부")) { /* A choice may use either word for "all". */
             bytes = strlen("모두");
             used += (size_t)snprintf(phrase.text + used, sizeof phrase.text - used, "모두");
+        } else if (at > message && starts_with(at, "번째")) { /* "첫번째" is two words. */
+            bytes = strlen("번째");
+            used += (size_t)snprintf(phrase.text + used, sizeof phrase.text - used, "%s번째",
+                                     is_digit(at[-1]) || at[-1] == ' ' ? "" : " ");
         } else if (sign >= 0xac00 && sign <= 0xd7a3) {
             memcpy(phrase.text + used, at, bytes);
             used += bytes;
@@ -355,6 +359,43 @@ static void match_labels(struct reading *reading, bool letters)
     }
 }
 
+/* "첫 번째만" and "only the first" rule out a choice that has all of another's words and more. */
+static uint32_t find_shortest_choice(const struct reading *reading, uint32_t candidates)
+{
+    uint32_t shortest = candidates;
+    for (unsigned i = 0; i < reading->count; i++) {
+        for (unsigned other = 0; other < reading->count && candidates >> i & 1; other++) {
+            struct phrase longer = reading->choices[other], word;
+            bool has_all = strlen(longer.text) > strlen(reading->choices[i].text);
+            for (const char *cursor = reading->choices[i].text; next_word(&cursor, &word);)
+                has_all = has_all && strstr(longer.text, word.text);
+            shortest &= ~((uint32_t)has_all << other);
+        }
+    }
+    return shortest;
+}
+
+bool chat_means_all(const char *message)
+{
+    struct phrase phrase = normalize(message, ' ');
+    return !count_negations(phrase.text) && !has_word(phrase.text, question_words, true) &&
+           (has_word(phrase.text, "모두 몽땅 all everything ", true) ||
+            has_word(phrase.text, "다 ", false)) &&
+           !has_word(phrase.text, "거의 almost nearly 살아 safe survive survives kept saved ",
+                     true) &&
+           !strstr(phrase.text, "남") && !strstr(phrase.text, "저장") &&
+           !strstr(phrase.text, "고생") && !strstr(phrase.text, "수고") &&
+           !has_word(phrase.text, "thanks thank hi hello ", false);
+}
+
+bool chat_means_none(const char *message)
+{
+    struct phrase phrase = normalize(message, ' ');
+    return has_word(phrase.text, "하나도 전혀 none nothing zero ", false) &&
+           !has_word(phrase.text, "몰라 left remains survives ", true) &&
+           !strstr(phrase.text, "남") && !strstr(phrase.text, "모르");
+}
+
 enum chat_match chat_match_choice(const char *message, const char *const *choices, unsigned count,
                                   unsigned *index)
 {
@@ -372,6 +413,9 @@ enum chat_match chat_match_choice(const char *message, const char *const *choice
     if (!reading.named && !reading.by_word)
         return CHAT_NO_MATCH;
     uint32_t found = reading.named ? reading.named : reading.candidates;
+    if (!reading.named && found &&
+        (strstr(reading.rest.text, "만") || has_word(reading.rest.text, "only just ", false)))
+        found = find_shortest_choice(&reading, found);
     if (!(found & reading.candidates) || (found & (found - 1)))
         return CHAT_UNCLEAR;
     for (*index = 0; !(found >> *index & 1);)

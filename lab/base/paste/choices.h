@@ -20,6 +20,11 @@ enum chat_match chat_match_choice(const char *message, const char *const *choice
 enum chat_match chat_match_components(const char *message, const char *const *names, unsigned count,
                                       int64_t *bits);
 
+/* These read a guess at a loss that has no number: "전부 날아갈 듯요", "none". They return false
+ * for "none is left" and "all are safe", which mean the opposite. */
+bool chat_means_all(const char *message);
+bool chat_means_none(const char *message);
+
 /* Returns whether the message adds to an earlier one: "4번도요", "and cache too". */
 bool chat_is_addition(const char *message);
 /* Returns whether the message begins by taking an earlier one back: "정정", "actually". */

@@ -84,8 +84,8 @@ static void check_tradeoffs_table(struct comparison_check *check, const struct t
 {
     const struct experiment_result *results[TRADEOFFS_OPTIONS][TRADEOFFS_COLUMNS] = {{0}};
     struct error error;
-    for (int option = 0; option < table->option_count; option++)
-        for (int column = 0; column < table->column_count; column++) {
+    for (int option = 0; option < table->option_total; option++)
+        for (int column = 0; column < table->column_total; column++) {
             const struct tradeoffs_cell cell = {option, column};
             results[option][column] = run_plan_once(check, tradeoffs_make_plan(table, cell));
             if (!tradeoffs_verify_run(table, cell, results[option][column], &error)) {

@@ -393,6 +393,9 @@ struct experiment *experiment_open_listed(const char *path, enum language langua
 struct experiment *experiment_open_lesson(const struct lesson *lesson,
                                           const struct experiment_tour **tour,
                                           enum language language, struct text *why);
+/* Returns true if the lesson's tour or its table is in this listed experiment. */
+bool experiment_is_named_by_lesson(const struct experiment *experiment,
+                                   const struct lesson *lesson);
 /* Opens a listed experiment, a lesson's or a file, and always gives a reason. A word from a link
  * is not `trusted`, so it never names a path. `*tour` is the tour that Explore offers. */
 struct experiment *experiment_open_by_name_or_path(const char *word, bool trusted,

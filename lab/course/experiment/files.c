@@ -127,6 +127,18 @@ static struct experiment *open_tradeoffs_option(const struct lesson *lesson, enu
     return NULL;
 }
 
+bool experiment_is_named_by_lesson(const struct experiment *experiment, const struct lesson *lesson)
+{
+    const char *words = lesson->text[LANGUAGE_EN].front[FRONT_EXPLORE].words;
+    bool is_first = true;
+    for (char word[128]; words && text_list_next(&words, word, sizeof word); is_first = false) {
+        const char *name = is_tradeoffs_option(word) ? word + strlen(TRADEOFFS_OPTION) : word;
+        if ((is_first || name != word) && strcmp(name, experiment->name) == 0)
+            return true;
+    }
+    return false;
+}
+
 /* The front matter has `explore: EXPERIMENT [TOUR] [tradeoffs=EXPERIMENT] [question=NAME]`. Without
  * it, the lines are in world.lab, whose scheduled faults belong to the questions and are left out.
  */

@@ -14,7 +14,10 @@
 static bool parse_cell_or_fail(struct experiment_loader *loader, const char *name,
                                struct tradeoffs_cell *cell)
 {
-    return tradeoffs_parse_cell(loader->table, name, cell) ||
+    const struct tradeoffs *table = loader->table;
+    /* No screen computes an unlisted cell, so a sentence would wait for it forever. */
+    return (tradeoffs_parse_cell(table, name, cell) && cell->option < table->option_count &&
+            cell->column < table->column_count) ||
            loader_fail_with_error(loader, ERROR_TRADEOFFS_CELL, name, NULL);
 }
 

@@ -121,11 +121,24 @@ static bool read_tradeoffs_conditions(struct experiment_loader *loader, struct t
     return loader_read_text(loader, TWO_ROWS_CELLS, &table->conditions);
 }
 
+/* Counts an option or a column. A listed one cannot follow an unlisted one. */
+static bool count_entry(struct experiment_loader *loader, int *count, int *total, bool is_unlisted,
+                        const char *line)
+{
+    if (!is_unlisted && *count < *total)
+        return loader_fail_with_error(loader, ERROR_TRADEOFFS_UNLISTED, line, NULL);
+    if (!is_unlisted && !loader_check_list_capacity(loader, *count, TRADEOFFS_LISTED, line))
+        return false;
+    *count += !is_unlisted;
+    ++*total;
+    return true;
+}
+
 static bool read_tradeoffs_option(struct experiment_loader *loader, struct tradeoffs *table)
 {
     struct tradeoffs_option option = {
         .plan = table->base, .tab = EXPERIMENT_NONE, .line = loader->command.line};
-    if (!loader_check_list_capacity(loader, table->option_count, TRADEOFFS_OPTIONS,
+    if (!loader_check_list_capacity(loader, table->option_total, TRADEOFFS_OPTIONS,
                                     "tradeoffs option") ||
         !loader_read_name(loader, &option.name))
         return false;
@@ -133,20 +146,22 @@ static bool read_tradeoffs_option(struct experiment_loader *loader, struct trade
         return loader_fail_with_error(loader, ERROR_LESSON_TWICE, option.name, NULL);
     if (!loader_read_label(loader, &option.label))
         return false;
-    if (loader_accept_flag(loader, "selected"))
-        table->selected_option = table->option_count;
+    const bool is_unlisted = loader_accept_flag(loader, "unlisted");
+    if (!is_unlisted && loader_accept_flag(loader, "selected"))
+        table->selected_option = table->option_total;
     if (!read_settings_without_faults(loader, &option.plan, &option.controls, &option.tab))
         return false;
-    table->options[table->option_count++] = option;
-    return true;
+    table->options[table->option_total] = option;
+    return count_entry(loader, &table->option_count, &table->option_total, is_unlisted,
+                       "tradeoffs option");
 }
 
 static bool read_tradeoffs_suits(struct experiment_loader *loader, struct tradeoffs *table)
 {
-    if (!table->option_count || table->options[table->option_count - 1].suits.in[LANGUAGE_EN])
+    if (!table->option_total || table->options[table->option_total - 1].suits.in[LANGUAGE_EN])
         return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "tradeoffs suits",
                                       "tradeoffs option");
-    return loader_read_text(loader, ONE_ROW_CELLS, &table->options[table->option_count - 1].suits);
+    return loader_read_text(loader, ONE_ROW_CELLS, &table->options[table->option_total - 1].suits);
 }
 
 static bool read_tradeoffs_settings(struct experiment_loader *loader, struct tradeoffs *table)
@@ -154,10 +169,10 @@ static bool read_tradeoffs_settings(struct experiment_loader *loader, struct tra
     char lines[COMMAND_BYTES] = "";
     struct text text = TEXT(lines);
     const char *line;
-    if (!table->option_count)
+    if (!table->option_total)
         return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "tradeoffs settings",
                                       "tradeoffs option");
-    const char **settings = &table->options[table->option_count - 1].settings;
+    const char **settings = &table->options[table->option_total - 1].settings;
     text_add(&text, *settings ? *settings : "");
     do {
         if (!loader_read_word(loader, &line))
@@ -225,7 +240,7 @@ static bool read_tradeoffs_column(struct experiment_loader *loader, struct trade
                                       .tab = EXPERIMENT_NONE,
                                       .line = loader->command.line};
     const char *metric;
-    if (!loader_check_list_capacity(loader, table->column_count, TRADEOFFS_COLUMNS,
+    if (!loader_check_list_capacity(loader, table->column_total, TRADEOFFS_COLUMNS,
                                     "tradeoffs column") ||
         !loader_read_name(loader, &column.name))
         return false;
@@ -236,22 +251,25 @@ static bool read_tradeoffs_column(struct experiment_loader *loader, struct trade
     column.measure.probe = loader_add_measured_metric(loader, metric);
     column.is_higher_better = metric_name_of(metric).sense == SENSE_BENEFIT;
     if (column.measure.probe == EXPERIMENT_NONE ||
-        !loader_read_label(loader, &column.measure.label) ||
-        !read_column_options(loader, &column) ||
+        !loader_read_label(loader, &column.measure.label))
+        return false;
+    const bool is_unlisted = loader_accept_flag(loader, "unlisted");
+    if (!read_column_options(loader, &column) ||
         !loader_read_changes(loader, &column.plan, &column.controls, &(int){0}))
         return false;
     if (column.kind != TRADEOFFS_METRIC && column.plan.fault_count)
         return loader_fail_with_error(loader, ERROR_TRADEOFFS_CAPACITY_FAULT, NULL, NULL);
-    table->columns[table->column_count++] = column;
-    return true;
+    table->columns[table->column_total] = column;
+    return count_entry(loader, &table->column_count, &table->column_total, is_unlisted,
+                       "tradeoffs column");
 }
 
 static bool read_tradeoffs_note(struct experiment_loader *loader, struct tradeoffs *table)
 {
-    if (!table->column_count)
+    if (!table->column_total)
         return loader_fail_with_error(loader, ERROR_EXPLORE_ORDER, "tradeoffs note",
                                       "tradeoffs column");
-    struct tradeoffs_column *column = &table->columns[table->column_count - 1];
+    struct tradeoffs_column *column = &table->columns[table->column_total - 1];
     if (!loader_check_list_capacity(loader, column->note_count, TRADEOFFS_NOTES, "tradeoffs note"))
         return false;
     struct tradeoffs_note *note = &column->notes[column->note_count++];
@@ -350,12 +368,12 @@ bool loader_finish_tradeoffs(struct experiment_loader *loader)
         return loader_fail_at_line(
             loader, table->recommendations[table->recommendation_count - 1].conditions[0].line);
     }
-    for (int option = 0; option < table->option_count; option++) {
+    for (int option = 0; option < table->option_total; option++) {
         if (!table->options[option].suits.in[LANGUAGE_EN]) {
             error_set(&loader->error, ERROR_TRADEOFFS_MISSING, 0, "suits");
             return loader_fail_at_line(loader, table->options[option].line);
         }
-        for (int column = 0; column < table->column_count; column++)
+        for (int column = 0; column < table->column_total; column++)
             if (!validate_cell_settings(loader, (struct tradeoffs_cell){option, column}))
                 return false;
     }

@@ -9,7 +9,7 @@
 
 int tradeoffs_find_option(const struct tradeoffs *table, const char *name)
 {
-    for (int i = 0; i < table->option_count; i++)
+    for (int i = 0; i < table->option_total; i++)
         if (strcmp(table->options[i].name, name) == 0)
             return i;
     return EXPERIMENT_NONE;
@@ -17,7 +17,7 @@ int tradeoffs_find_option(const struct tradeoffs *table, const char *name)
 
 int tradeoffs_find_column(const struct tradeoffs *table, const char *name)
 {
-    for (int i = 0; i < table->column_count; i++)
+    for (int i = 0; i < table->column_total; i++)
         if (strcmp(table->columns[i].name, name) == 0)
             return i;
     return EXPERIMENT_NONE;
@@ -39,8 +39,8 @@ bool tradeoffs_parse_cell(const struct tradeoffs *table, const char *name,
 struct experiment_plan tradeoffs_make_watched_plan(const struct tradeoffs *table,
                                                    struct tradeoffs_cell cell)
 {
-    assert(cell.option >= 0 && cell.option < table->option_count);
-    assert(cell.column >= 0 && cell.column < table->column_count);
+    assert(cell.option >= 0 && cell.option < table->option_total);
+    assert(cell.column >= 0 && cell.column < table->column_total);
     const struct tradeoffs_column *column = &table->columns[cell.column];
     struct experiment_plan plan = column->plan;
     plan_copy_values(&plan, &table->options[cell.option].plan, ~column->controls);

@@ -8,8 +8,9 @@
 #include "lab/course/experiment/questions.h"
 #include "lab/course/experiment/run.h"
 
-#define TRADEOFFS_OPTIONS         5
-#define TRADEOFFS_COLUMNS         5
+#define TRADEOFFS_LISTED          5 /* A screen shows this many options, and as many columns. */
+#define TRADEOFFS_OPTIONS         6
+#define TRADEOFFS_COLUMNS         6
 #define TRADEOFFS_CELLS           (TRADEOFFS_OPTIONS * TRADEOFFS_COLUMNS)
 #define TRADEOFFS_SENTENCES       8
 #define TRADEOFFS_RECOMMENDATIONS 12
@@ -90,6 +91,8 @@ struct tradeoffs {
     struct tradeoffs_claim claims[TRADEOFFS_CLAIMS];
     struct words caveats[TRADEOFFS_CAVEATS];
     int option_count, column_count, recommendation_count, sentence_count, claim_count, caveat_count;
+    /* These include the `unlisted` ones, which follow the others and appear only in JSON. */
+    int option_total, column_total;
     int selected_option; /* Where the cursor starts. */
     uint32_t line;
 };

@@ -154,6 +154,8 @@ static const char *question_differs(const struct question *a, const struct quest
         return "counter";
     if (a->scale != b->scale)
         return "scale";
+    if (a->all != b->all)
+        return "all";
     if (!a->button != !b->button)
         return "button";
     if (!a->label != !b->label)

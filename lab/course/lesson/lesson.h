@@ -57,6 +57,7 @@ struct question {
     char answer_choice;        /* 'a'.. of a choice, 0 */
     char within[24];           /* "5%", "20", "" */
     int64_t scale; /* scale=: where the guess bar ends, in the question's unit; 0 if absent */
+    int64_t all;   /* all=: the loss that a guess of "everything" stands for; 0 if absent */
     char *button;  /* button=: the verb on the Guess button, or NULL */
     char *label;   /* label=: what the large number counts, or NULL */
     /* counter=: the metric of the large number of a choice or map question, or "".  It is hidden

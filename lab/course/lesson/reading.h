@@ -56,7 +56,7 @@ bool reading_command(struct reading *reading, enum lesson_step step, const char 
 bool reading_is_annotation(const struct command *command);
 bool reading_annotation(struct reading *reading, enum lesson_step step,
                         const struct command *command);
-/* Reads scale=, button= or label=, which is word number `index` of a predict line. */
+/* Reads scale=, all=, button= or label=, which is word number `index` of a predict line. */
 bool reading_is_display_option(const char *word);
 bool reading_display_option(struct reading *reading, const struct command *command, unsigned index,
                             struct question *question);

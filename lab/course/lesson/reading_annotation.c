@@ -241,7 +241,7 @@ bool reading_annotation(struct reading *reading, enum lesson_step step,
 bool reading_is_display_option(const char *word)
 {
     return strncmp(word, "scale=", 6) == 0 || strncmp(word, "button=", 7) == 0 ||
-           strncmp(word, "label=", 6) == 0;
+           strncmp(word, "label=", 6) == 0 || strncmp(word, "all=", 4) == 0;
 }
 
 bool reading_display_option(struct reading *reading, const struct command *command, unsigned index,
@@ -251,6 +251,9 @@ bool reading_display_option(struct reading *reading, const struct command *comma
     if (word[0] == 's')
         return (lesson_guess_number(value, &question->scale) && question->scale > 0) ||
                fail_at(reading, command, index, ERROR_LESSON_OPTION, word, "scale=50000");
+    if (word[0] == 'a')
+        return (lesson_guess_number(value, &question->all) && question->all > 0) ||
+               fail_at(reading, command, index, ERROR_LESSON_OPTION, word, "all=40000");
     char **string = word[0] == 'b' ? &question->button : &question->label;
     if (*string)
         return fail_at(reading, command, index, ERROR_LESSON_TWICE, word, NULL);

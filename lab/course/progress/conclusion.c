@@ -52,3 +52,12 @@ struct saved_result conclusion_make_asked_key(uint64_t meeting_ms, const char *l
     text_add(&TEXT(key.subject), lesson);
     return key;
 }
+
+void progress_result_update(struct progress *progress, struct saved_result key, const char *text,
+                            uint64_t now_ms)
+{
+    char stored[ASKED_BYTES] = "";
+    progress_result_find(progress, &key, stored, sizeof stored);
+    if (strcmp(stored, text) != 0)
+        progress_result_text(progress, &key, text, now_ms);
+}

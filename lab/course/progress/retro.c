@@ -4,6 +4,9 @@
 #include <stdlib.h>
 #include <time.h>
 
+#include "lab/course/progress/discussions.h"
+#include "lab/base/words/markdown.h"
+
 static void local_time(uint64_t time_ms, const char *form, char *to, size_t bytes)
 {
     time_t seconds = (time_t)(time_ms / 1000);
@@ -113,6 +116,17 @@ static void write_closing_takeaways(const struct retro *retro, const struct retr
     fputs(written ? "\n" : "", retro->file);
 }
 
+static void write_discussions(const struct retro *retro, const struct discussions *discussions)
+{
+    for (uint32_t i = 0; i < discussions->count; i++) {
+        const struct discussion *item = &discussions->items[i];
+        retro_write_block(retro->file, "## ", item->question, MARKDOWN_HEADING);
+        retro_write_block(
+            retro->file, "",
+            item->outcome[0] ? item->outcome : retro_say(retro->language, RETRO_NO_OUTCOME), 0);
+    }
+}
+
 void retro_write(const struct retro *retro, const struct saved_meeting *meeting)
 {
     struct saved_attempt *attempts = calloc(PAGE_ATTEMPTS, sizeof *attempts);
@@ -130,9 +144,12 @@ void retro_write(const struct retro *retro, const struct saved_meeting *meeting)
         /* The screen counts a lesson as one question, however many guesses it has. */
         questions += retro_lesson_questions(retro, &pages[i], names) > 0;
     }
-    put_head(retro, meeting, people, questions);
+    struct discussions discussions;
+    discussions_load(retro->progress, meeting->started_ms, &discussions);
+    put_head(retro, meeting, people, questions + discussions.count);
     for (uint32_t i = 0; i < count; i++)
         retro_lesson_write(retro, &pages[i]);
+    write_discussions(retro, &discussions);
     write_closing_takeaways(retro, pages, count);
     put_other_notes(retro, meeting);
     free(attempts);

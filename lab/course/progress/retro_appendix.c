@@ -97,6 +97,9 @@ static void put_replay(const struct retro *retro, const struct retro_lesson *pag
     if (has_file) {
         retro_run_name(retro, page->attempt.lesson, false, words, sizeof words);
         retro_write_command(retro->file, words, "");
+    } else if (retro->site && retro->site[0] == '#' && page->lesson) {
+        /* A page that was opened as a file has no address that the others could use. */
+        fprintf(retro->file, "`outage.html#%u`\n\n", page->lesson->number);
     } else if (retro->site && page->lesson) {
         text_printf(&TEXT(words), "%.*s#%s", (int)strcspn(retro->site, "#"), retro->site,
                     page->lesson->id);

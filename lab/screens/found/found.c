@@ -15,12 +15,14 @@ static void draw_row(const struct model *model, struct canvas *canvas, struct re
     const struct found *found = found_of(model);
     const struct found_row *row = &found->rows[index];
     bool selected = index == found->cursor, has_title = row->kind <= FOUND_SYSTEM;
-    int name = area.column + 2 + TAG_COLUMNS, end = area.column + area.columns;
-    int words = canvas->large ? name + NAME_COLUMNS : end;
+    bool has_tag = found->query[0]; /* The list of all questions has only answers. */
+    int name = area.column + 2 + has_tag * TAG_COLUMNS, end = area.column + area.columns;
+    int words = canvas->large && row->kind != FOUND_ANSWER ? name + NAME_COLUMNS : end;
     enum style style = selected ? STYLE_YOU | STYLE_BOLD : has_title ? STYLE_STRONG : STYLE_CODE;
     if (selected)
         ui_selection(canvas, area);
-    ui_text(canvas, area.row, area.column + 2, 0, STYLE_MUTED, row->tag->in[model->language]);
+    if (has_tag)
+        ui_text(canvas, area.row, area.column + 2, 0, STYLE_MUTED, row->tag->in[model->language]);
     if (row->kind == FOUND_ERROR)
         words = name;
     else
@@ -57,6 +59,11 @@ static void draw_card(const struct model *model, struct canvas *canvas, struct r
     inside.rows--;
     ui_button(canvas, inside.row + inside.rows, inside.column, &button);
     inside.columns = ui_min(inside.columns, PAGE_TEXT_COLUMNS);
+    if (row->kind == FOUND_ANSWER && canvas->phone) { /* Its row has cut the question short. */
+        int rows = ui_paragraph(canvas, inside, 0, STYLE_STRONG, row->name);
+        inside.row += rows;
+        inside.rows -= rows;
+    }
     ui_paragraph(canvas, inside, 0, STYLE_TEXT, row->words);
 }
 
@@ -69,10 +76,12 @@ void view_found(const struct model *model, struct canvas *canvas)
              : found->count == 1 ? tr(model->language, "%u result", "결과 %u개")
                                  : tr(model->language, "%u results", "결과 %u개"),
              found->count);
-    struct rect body =
-        page_header(canvas, &(struct page_header){.title = tr(model->language, "Search", "검색"),
-                                                  .right = count});
-    snprintf(query, sizeof query, "/ %s", found->query);
+    const char *title = found->query[0] ? tr(model->language, "Search", "검색")
+                                        : tr(model->language, "All questions", "모든 질문");
+    struct rect body = page_header(canvas, &(struct page_header){.title = title, .right = count});
+    snprintf(query, sizeof query, "/ %s",
+             found->query[0] ? found->query
+                             : tr(model->language, "Ask in your own words", "직접 질문하기"));
     ui_text_ellipsis(canvas, body.row, body.column, body.column + body.columns, STYLE_STRONG,
                      query);
     canvas_spot(canvas, body.row, body.column, 1, body.columns, spot_key("/"));

@@ -13,6 +13,7 @@
 #include "lab/app/open/open.h"
 #include "lab/base/paths/places.h"
 #include "lab/cli/manual.h"
+#include "lab/app/search/ranking.h"
 #include "lab/app/search/search.h"
 #include "lab/session/language/help.h"
 #include "lab/session/language/script.h"
@@ -26,8 +27,12 @@ static void ask(struct model *model)
 
 static void open_search(struct model *model, uint64_t which)
 {
-    (void)which;
-    ask(model);
+    if (which != FOUND_ALL_ANSWERS) {
+        ask(model);
+        return;
+    }
+    search_list_answers(model, found_of(model));
+    model_show(model, PLACE_FOUND);
 }
 
 static bool show_results(struct model *model, const char *query)
@@ -88,8 +93,10 @@ static void translate_results(struct model *model)
 {
     char query[FIELD_BYTES];
     snprintf(query, sizeof query, "%s", found_of(model)->query);
-    if (model->screen == PLACE_FOUND)
+    if (model->screen == PLACE_FOUND && query[0])
         search(model, query, found_of(model));
+    else if (model->screen == PLACE_FOUND)
+        search_list_answers(model, found_of(model));
 }
 
 static void open_found_system(struct model *model, const char *name)
@@ -169,7 +176,8 @@ static const struct action keys[] = {
     {.also = escape_keys}, {"/", ON_LINE, {"new search", "다시 검색"}, .call = ask},
     {.also = page_keys},   {0}};
 
-static const struct listener listener = {.language = translate_results, .takes = take_help};
+static const struct listener listener = {
+    .released = ranking_release, .language = translate_results, .takes = take_help};
 
 const struct screen found_screen = {.name = "found",
 

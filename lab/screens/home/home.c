@@ -24,6 +24,7 @@ struct card {
     const char *title;
     char tag[96], teaser[1024];
     struct ui_button buttons[2]; /* The second has no label if there is only one. */
+    bool has_picture;
     bool leads_with_picture; /* The text describes the picture, so even a short phone shows it. */
     bool has_short_text;     /* The picture takes the room that a teaser would need. */
 };
@@ -137,6 +138,23 @@ static void take_experiment_card(struct card *card, const struct experiment *exp
         (struct ui_button){.key = "e", .label = tr(language, "My numbers", "수치 입력")};
 }
 
+static void take_questions_card(struct card *card, const struct model *model)
+{
+    const struct home_experiments *experiments = home_get_experiments(model);
+    int count = 0;
+    for (uint32_t i = 0; i < experiments->searchable_count; i++)
+        count += questions_count(experiments->items[i]);
+    card->title = tr(model->language, "All questions", "모든 질문");
+    text_printf(
+        &TEXT(card->teaser),
+        tr(model->language,
+           "%d questions from work. Each answer says what to do, and compares the options.",
+           "실무 질문 %d개입니다. 답마다 무엇을 하면 되는지 알려 주고 선택지를 비교합니다."),
+        count);
+    card->buttons[0] = (struct ui_button){
+        "Enter", tr(model->language, "List the questions", "질문 목록 보기"), .primary = true};
+}
+
 static void add_meeting_progress(struct text *to, const struct model *model)
 {
     text_printf(to,
@@ -224,7 +242,7 @@ static int draw_tall_card(const struct model *model, struct canvas *canvas, stru
 static int draw_phone_card(const struct model *model, struct canvas *canvas, struct card *card,
                            struct rect area)
 {
-    bool has_room = home_of(model)->cursor != HOME_MEETING && canvas->rows >= SHORT_PHONE_ROWS;
+    bool has_room = card->has_picture && canvas->rows >= SHORT_PHONE_ROWS;
     int picture_rows = card->leads_with_picture ? (has_room ? 6 : 4) : has_room ? 4 : 0;
     int teaser_rows = ui_min(ui_paragraph_rows(area.columns - 4, card->teaser), MAX_TEASER_ROWS);
     area.rows = picture_rows + teaser_rows + 5;
@@ -303,9 +321,12 @@ void view_home(const struct model *model, struct canvas *canvas)
         take_experiment_card(&card, experiment, model->language);
     else if (home->cursor < home->lesson_count)
         take_lesson_card(&card, model, home->cursor);
+    else if (home->cursor == HOME_ALL_QUESTIONS)
+        take_questions_card(&card, model);
     else
         take_meeting_card(&card, model);
-    bool tall = canvas->large && canvas->rows >= TALL_ROWS && home->cursor != HOME_MEETING;
+    card.has_picture = experiment || home->cursor < home->lesson_count;
+    bool tall = canvas->large && canvas->rows >= TALL_ROWS && card.has_picture;
     int top = canvas->phone ? draw_phone_card(model, canvas, &card, area)
               : tall        ? draw_tall_card(model, canvas, &card, area)
                             : draw_wide_card(model, canvas, &card, area);

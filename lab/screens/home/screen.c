@@ -9,6 +9,7 @@
 #include "lab/app/open/home_experiments.h"
 #include "lab/app/input/keys.h"
 #include "lab/app/open/open.h"
+#include "lab/app/search/results.h"
 #include "lab/app/view/lesson_list.h"
 #include "lab/base/errors.h"
 #include "lab/base/paths/places.h"
@@ -37,11 +38,12 @@ static void press_file(struct model *model)
     field_clear(&model->field);
 }
 
-/* An unfinished meeting and then the experiments are the rows above the first lesson. */
+/* The rows above the first lesson are an unfinished meeting, the experiments and all questions. */
 static void select_step(struct model *model, int by)
 {
     struct home *home = home_of(model);
-    int first_lesson = home->half_done + (int)home_get_experiments(model)->count, row;
+    int experiments = (int)home_get_experiments(model)->count;
+    int first_lesson = home->half_done + experiments + (experiments > 0), row;
     if (!home->lesson_count)
         return;
     if (model->columns < CANVAS_PHONE_COLUMNS && (by == 10 || by == -10))
@@ -54,6 +56,8 @@ static void select_step(struct model *model, int by)
         row = first_lesson - (model->columns < CANVAS_PHONE_COLUMNS ? 1 : left_over);
     } else if (home_get_selected_experiment(model)) {
         row = home->half_done + (int)(home->cursor - HOME_FIRST_EXPERIMENT) + by;
+    } else if (home->cursor == HOME_ALL_QUESTIONS) {
+        row = first_lesson - 1 + by;
     } else {
         row = by;
     }
@@ -62,6 +66,8 @@ static void select_step(struct model *model, int by)
         home->cursor = 0;
         home_move(home, &home->cursor, -HOME_ROWS);
         home_move(home, &home->cursor, row - first_lesson);
+    } else if (row == home->half_done + experiments) {
+        home->cursor = HOME_ALL_QUESTIONS;
     } else {
         home->cursor = row < home->half_done
                            ? HOME_MEETING
@@ -130,6 +136,8 @@ static void open_selected(struct model *model)
 {
     if (home_get_selected_experiment(model))
         home_open_experiment(model, home_of(model)->cursor - HOME_FIRST_EXPERIMENT);
+    else if (home_of(model)->cursor == HOME_ALL_QUESTIONS)
+        screen_enter(model, "found", FOUND_ALL_ANSWERS);
     else if (home_of(model)->cursor >= home_of(model)->lesson_count)
         screen_enter(model, "meeting", 0);
     else if (home_get_first_tour_stop(model))
@@ -146,7 +154,7 @@ static const char *open_words(const struct model *model, uint32_t scroll_most)
     (void)scroll_most;
     if (is_review_due(model))
         return tr(model->language, "review", "복습");
-    if (home_get_selected_experiment(model))
+    if (home_get_selected_experiment(model) || home->cursor == HOME_ALL_QUESTIONS)
         return NULL;
     bool resumes = home->cursor >= home->lesson_count || home->begun[home->cursor];
     return resumes ? tr(model->language, "continue", "이어서") : NULL;

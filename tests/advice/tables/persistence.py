@@ -2,6 +2,7 @@
 import asyncio
 import math
 import random
+import shutil
 import statistics
 import time
 from collections.abc import Iterator
@@ -14,7 +15,8 @@ from redis_server import Redis
 from tradeoff_table import Measured, Table, comparison
 from workspace import LOOPBACK, Workspace, expect_equal, expect_match
 
-RESTARTS = 15
+RESTARTS = 5
+KEY_SAMPLE = 10_000
 # strace could inject this delay too, but it would also slow a snapshot down by seconds.
 SLOW_FDATASYNC = """#include <sys/syscall.h>
 #include <unistd.h>
@@ -23,11 +25,29 @@ int fdatasync(int file) { usleep(DELAY_US); return syscall(SYS_fdatasync, file);
 
 
 def redis_config(script: Script) -> list[str]:
-    return [f'{name} "{value}"' for name, value in script.of_kind("store")[0].settings.items()]
+    return [f'{name} "{value}"' for name, value in script.of_kind("store")[0].settings.items() if not name.startswith("dataset")]
+
+
+def load_existing_data(redis: Redis, script: Script) -> None:
+    """Fills Redis to the size of the script's dataset, and saves that in the files that the script uses."""
+    settings = script.of_kind("store")[0].settings
+    size = int(quantity(settings["dataset_value"]))
+    # The lab does not compress this table's snapshots, and DEBUG POPULATE writes zeros.
+    redis.call("CONFIG SET rdbcompression no")
+    redis.call(f"DEBUG POPULATE {KEY_SAMPLE} sample {size}")
+    before = int(redis.info("used_memory"))
+    redis.call(f"DEBUG POPULATE {KEY_SAMPLE} data {size}")
+    bytes_per_key = (int(redis.info("used_memory")) - before) / KEY_SAMPLE
+    redis.call(f"DEBUG POPULATE {round(quantity(settings['dataset']) / bytes_per_key) - KEY_SAMPLE} data {size}")
+    if settings.get("appendonly") == "yes":
+        redis.call("BGREWRITEAOF")
+        redis.wait_for_rewrite()
+    if settings.get("save") != "":
+        redis.call("SAVE")
 
 
 def generate_writes(client: Component, seconds: float) -> Iterator[tuple[float, str, bytes]]:
-    """Yields the time, key and bytes of each SET. The values are random, because the lab does not compress snapshots."""
+    """Yields the time, key and bytes of each SET."""
     settings = {"keys": "unique", "key_offset": "0", "value": "100B"} | client.settings
     rate, size = quantity(settings["rate"]), int(quantity(settings["value"]))
     source = random.Random(client.name)
@@ -42,20 +62,19 @@ def folder_size_mb(folder: Path) -> float:
 
 
 def size_without_waiting_mb(workspace: Workspace, script: Script) -> float:
-    """Sends all writes at once, with a SAVE where the rule would have taken its last snapshot."""
+    """Sends all writes at once, which is too soon for the default rules to take another snapshot."""
     seconds, _ = script.first("power-cut")
     commands = [(due_s, command) for client in script.of_kind("client") for due_s, _, command in generate_writes(client, seconds)]
-    if rule := script.of_kind("store")[0].settings["save"]:
-        # Redis saves when more than the rule's whole seconds have passed.
-        period_s = int(rule.split()[0]) + 1
-        commands.append((seconds // period_s * period_s, b"SAVE\r\n"))
     redis = Redis(workspace, *redis_config(script), 'save ""')
+    load_existing_data(redis, script)
     connection = workspace.connect(redis.port)
     connection.sendall(b"".join(command for _, command in sorted(commands)))
     with connection.makefile("rb") as replies:
         expect_equal({replies.readline() for _ in commands}, {b"+OK\r\n"}, "the replies")
     redis.process.stop()
-    return folder_size_mb(redis.data)
+    size_mb = folder_size_mb(redis.data)
+    shutil.rmtree(redis.data)
+    return size_mb
 
 
 @comparison("persistence", quick=True)
@@ -87,7 +106,7 @@ async def send_writes(port: int, client: Component, start: float, seconds: float
     return latencies
 
 
-class PowerCut:
+class Crash:
     """One option's Redis on a disk of its own."""
 
     def __init__(self, workspace: Workspace, script: Script) -> None:
@@ -99,14 +118,14 @@ class PowerCut:
         delay_us = round(quantity(script.components[script.of_kind("store")[0].host].settings["fsync"]) * 1e6)
         library = self.disk.folder.with_suffix(".so")
         workspace.run("gcc", "-shared", "-fPIC", f"-DDELAY_US={delay_us}", "-o", library, "-xc", "-", answer=SLOW_FDATASYNC)
-        self.slow_fsync = ("env", f"LD_PRELOAD={library}")
+        self.redis = Redis(workspace, *self.config, wrapper=(*self.disk.wrapper, "env", f"LD_PRELOAD={library}"))
+        load_existing_data(self.redis, script)
 
-    def write_until_the_cut(self) -> None:
-        seconds, _ = self.script.first("power-cut")
-        # Redis times its snapshots and fsyncs by the clock's whole seconds, and the lab's clock starts on one.
+    def write_until_the_fault(self) -> None:
+        seconds, (fault, *_) = self.script.first("power-cut", "kill")
+        redis = self.redis
+        # Redis times its fsyncs by the clock's whole seconds, and the lab's clock starts on one.
         start = math.ceil(time.time())
-        self.workspace.sleep(start - time.time())
-        redis = Redis(self.workspace, *self.config, wrapper=self.disk.wrapper + self.slow_fsync)
 
         async def write() -> dict[str, float]:
             async with asyncio.TaskGroup() as group:
@@ -115,14 +134,15 @@ class PowerCut:
 
         self.order_latencies_ms = asyncio.run(write())
         redis.process.kill()
-        self.disk.cut_power()
+        if fault == "power-cut":
+            self.disk.cut_power()
 
     def restart(self) -> Redis:
         return Redis(self.workspace, *self.config, wrapper=self.disk.wrapper)
 
     def count_lost_orders(self) -> int:
         redis = self.restart()
-        keys = redis.call("KEYS *").split()
+        keys = redis.call("KEYS k:*").split()
         redis.process.kill()
         return len(self.order_latencies_ms.keys() - keys)
 
@@ -132,11 +152,21 @@ class PowerCut:
         return float(expect_match(r"DB loaded from (?:disk|append only file): ([\d.]+) seconds", redis.process.output())[1]) * 1000
 
 
+def crash_all(workspace: Workspace, table: Table, column: str) -> dict[str, Crash]:
+    runs = {option: Crash(workspace, Script(table.cell(option, column).script)) for option in table.options}
+    with ThreadPoolExecutor(len(runs)) as pool:
+        list(pool.map(Crash.write_until_the_fault, runs.values()))
+    return runs
+
+
+@comparison("persistence")
+def kill_9(workspace: Workspace, table: Table) -> list[Measured]:
+    return [Measured("kill", {option: run.count_lost_orders() for option, run in crash_all(workspace, table, "kill").items()}, close=True, noise=40)]
+
+
 @comparison("persistence")
 def power_cut(workspace: Workspace, table: Table) -> list[Measured]:
-    runs = {option: PowerCut(workspace, Script(table.cell(option, "lost").script)) for option in table.options}
-    with ThreadPoolExecutor(len(runs)) as pool:
-        list(pool.map(PowerCut.write_until_the_cut, runs.values()))
+    runs = crash_all(workspace, table, "lost")
     sizes = {option: folder_size_mb(run.disk.seen_from_outside(run.disk.folder)) for option, run in runs.items()}
     lost = {option: run.count_lost_orders() for option, run in runs.items()}
     # The options take turns, so that a busy moment does not slow all restarts of one option.

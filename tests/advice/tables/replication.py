@@ -1,28 +1,41 @@
-"""The table of Sentinel's timeout, on real Redis servers, Sentinels and Lettuce."""
-from deployment import run_column
+"""The tables of Sentinel, on real Redis servers, Sentinels and Lettuce."""
+from deployment import Outcome, run_column
 from tradeoff_table import Measured, Table, comparison
-from workspace import Workspace
+from workspace import Workspace, expect
 
-# Two cores cannot serve the full request rate of all options at once. The timeouts and stalls keep their lengths.
-SCALE = 0.25
+# The fault can come anywhere between two pings, and the election can come a second earlier or later.
+NOISE_S = 1.5
+ORDERS_PER_S = 50
+
+
+def compare_downtime(column: str, outcomes: dict[str, Outcome], noise_s: float = NOISE_S) -> Measured:
+    return Measured(column, {option: outcome.downtime_s for option, outcome in outcomes.items()}, "s", close=True, noise=noise_s)
+
+
+def compare_loss(column: str, outcomes: dict[str, Outcome]) -> Measured:
+    expect(all(outcome.lost is not None for outcome in outcomes.values()), "a run ended without a master")
+    return Measured(column, {option: outcome.lost or 0 for option, outcome in outcomes.items()}, close=True, noise=NOISE_S * ORDERS_PER_S)
 
 
 @comparison("replication")
-def dead_master(workspace: Workspace, table: Table) -> list[Measured]:
-    def measure(column: str, close: bool) -> Measured:
-        downtimes = {option: outcome.downtime_s for option, outcome in run_column(workspace, table, column, SCALE).items()}
-        # The fault can come anywhere between two pings, and Lettuce then waits for its next attempt to reconnect.
-        return Measured(column, downtimes, "s", close=close, noise=2.5)
-
-    # With read-from, real Lettuce needs a second topology refresh after a host dies. The lab lacks it, as the table's caveat says.
-    return [measure("crash", close=True), measure("host", close=False)]
+def timeout_with_a_dead_master(workspace: Workspace, table: Table) -> list[Measured]:
+    return [compare_downtime(column, run_column(workspace, table, column)) for column in ("host", "crash")]
 
 
 @comparison("replication")
-def stalled_master(workspace: Workspace, table: Table) -> list[Measured]:
-    def measure(column: str) -> Measured:
-        lost = {option: outcome.lost / SCALE for option, outcome in run_column(workspace, table, column, SCALE).items()}
-        # The election can come a second earlier or later, which is 200 orders.
-        return Measured(column, lost, close=True, noise=200, note=f"scaled up from {SCALE:.0%} of the rate")
+def timeout_with_a_paused_master(workspace: Workspace, table: Table) -> list[Measured]:
+    return [compare_loss(column, run_column(workspace, table, column)) for column in ("short", "long", "longest")]
 
-    return [measure("short"), measure("long")]
+
+@comparison("replication", question="app")
+def settings_of_the_app(workspace: Workspace, table: Table) -> list[Measured]:
+    paused = run_column(workspace, table, "lost")
+    errors = {option: outcome.failed for option, outcome in paused.items()}
+    return [compare_downtime("host", run_column(workspace, table, "host")), compare_loss("lost", paused),
+            Measured("errors", errors, close=True, noise=NOISE_S * ORDERS_PER_S)]
+
+
+@comparison("replication", question="sentinels")
+def number_of_sentinels(workspace: Workspace, table: Table) -> list[Measured]:
+    downtimes = [compare_downtime(column, run_column(workspace, table, column)) for column in ("master", "both")]
+    return [*downtimes, compare_loss("link", run_column(workspace, table, "link"))]

@@ -8,13 +8,25 @@
 /* A smaller difference is chance, and would name a winner that another seed does not. */
 #define TIE_PERCENT 2
 
+static int count_computed_options(const struct explore *explore)
+{
+    const struct tradeoffs *table = explore->experiment->tradeoffs;
+    return explore->tradeoffs.computes_unlisted ? table->option_total : table->option_count;
+}
+
+static int count_computed_columns(const struct explore *explore)
+{
+    const struct tradeoffs *table = explore->experiment->tradeoffs;
+    return explore->tradeoffs.computes_unlisted ? table->column_total : table->column_count;
+}
+
 void tradeoffs_request_rows(struct explore *explore)
 {
     const struct tradeoffs *table = explore->experiment->tradeoffs;
     struct experiment_plan plans[TRADEOFFS_CELLS];
     int count = 0;
-    for (int column = 0; column < table->column_count; column++)
-        for (int option = 0; option < table->option_count; option++)
+    for (int column = 0; column < count_computed_columns(explore); column++)
+        for (int option = 0; option < count_computed_options(explore); option++)
             plans[count++] = tradeoffs_make_plan(table, (struct tradeoffs_cell){option, column});
     explore_rows_queue_simulations(&explore->rows, explore->experiment, plans, count);
 }
@@ -197,7 +209,9 @@ static bool is_figure_good(const struct tradeoffs_report *report, struct tradeof
 
 static void mark_good_figures(struct tradeoffs_report *report, int option)
 {
-    for (int i = 0; has_option_passed(report, option) && i < report->table->column_count; i++)
+    if (!has_option_passed(report, option))
+        return;
+    for (int i = 0; i < report->table->column_count; i++)
         if (is_figure_good(report, (struct tradeoffs_cell){option, i}))
             report->figures[option][i].rank = TRADEOFFS_GOOD;
 }
@@ -221,10 +235,13 @@ void tradeoffs_make_report(struct tradeoffs_report *report, const struct explore
                            enum language language)
 {
     const struct tradeoffs *table = explore->experiment->tradeoffs;
-    *report = (struct tradeoffs_report){
-        .experiment = explore->experiment, .table = table, .language = language};
-    for (int column = 0; column < table->column_count; column++) {
-        for (int option = 0; option < table->option_count; option++)
+    *report = (struct tradeoffs_report){.experiment = explore->experiment,
+                                        .table = table,
+                                        .language = language,
+                                        .computed_options = count_computed_options(explore),
+                                        .computed_columns = count_computed_columns(explore)};
+    for (int column = 0; column < report->computed_columns; column++) {
+        for (int option = 0; option < report->computed_options; option++)
             describe_tradeoffs_cell(report, &explore->rows,
                                     (struct tradeoffs_cell){option, column});
         mark_best_figures(report, column);

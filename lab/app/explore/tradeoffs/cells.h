@@ -21,6 +21,7 @@ struct tradeoffs_report {
     const struct experiment *experiment;
     const struct tradeoffs *table;
     enum language language;
+    int computed_options, computed_columns; /* These exceed the table's counts only for JSON. */
     struct tradeoffs_figure figures[TRADEOFFS_OPTIONS][TRADEOFFS_COLUMNS];
     char answer[2 * EXPLORE_TEXT_BYTES]; /* After an error, it is that error instead. */
     size_t advice_bytes;                 /* Its first sentence, if that is a recommendation. */

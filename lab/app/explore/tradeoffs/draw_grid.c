@@ -6,9 +6,7 @@
 #define HEADING_ROWS     3
 #define MIN_FIGURE_WIDTH 8 /* It keeps most columns in place while their figures arrive. */
 #define MAX_COLUMN_GAP   5
-#define OPEN_OPTION_ROWS                                                                           \
-    2 /* The label and what it suits. A blank row follows if there is room.                        \
-       */
+#define OPEN_OPTION_ROWS 2 /* These hold the label and what the option suits. */
 
 struct grid_heading {
     char lines[HEADING_ROWS][EXPLORE_LABEL_BYTES];

@@ -74,13 +74,14 @@ static void write_tradeoffs_option_json(struct json *json, const struct tradeoff
     const struct tradeoffs_option *option = &report->table->options[index];
     json_open(json, NULL, '{');
     json_string(json, "name", option->name);
+    json_bool(json, "listed", index < report->table->option_count);
     write_prose_json(json, "label", option->label.in[report->language]);
     write_prose_json(json, "suits", option->suits.in[report->language]);
     char settings[EXPLORE_TEXT_BYTES] = "";
     tradeoffs_append_settings(&TEXT(settings), report, index);
     json_string(json, "settings", settings);
     json_open(json, "cells", '[');
-    for (int column = 0; column < report->table->column_count; column++)
+    for (int column = 0; column < report->computed_columns; column++)
         write_tradeoffs_cell_json(json, report, (struct tradeoffs_cell){index, column},
                                   has_scripts);
     json_close(json, ']');
@@ -129,17 +130,18 @@ void explore_write_tradeoffs_json(struct json *json, const char *name,
     write_question_names_json(json, report->experiment);
     write_fields_json(json, report);
     json_open(json, "columns", '[');
-    for (int i = 0; i < table->column_count; i++) {
+    for (int i = 0; i < report->computed_columns; i++) {
         const struct tradeoffs_column *column = &table->columns[i];
         json_open(json, NULL, '{');
         json_string(json, "name", column->name);
+        json_bool(json, "listed", i < table->column_count);
         write_prose_json(json, "label", column->measure.label.in[report->language]);
         json_string(json, "metric", report->experiment->probes[column->measure.probe].metric);
         json_close(json, '}');
     }
     json_close(json, ']');
     json_open(json, "options", '[');
-    for (int i = 0; i < table->option_count; i++)
+    for (int i = 0; i < report->computed_options; i++)
         write_tradeoffs_option_json(json, report, i, has_scripts);
     json_close(json, ']');
     json_open(json, "caveats", '[');

@@ -12,7 +12,9 @@
 bool flow_has_explore_step(const struct model *model)
 {
     const struct flow *flow = flow_of(model);
-    return flow->mode == FLOW_LESSON && (!flow->group || flow->group->starts_with_tour) &&
+    const struct flow_group *group = flow->group;
+    return flow->mode == FLOW_LESSON &&
+           (!group || (group->starts_with_tour && group->starts_with_tour(model))) &&
            !flow->explore_is_broken && lesson_has_experiment(flow->lesson);
 }
 

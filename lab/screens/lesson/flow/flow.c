@@ -218,6 +218,12 @@ static void open_next_lesson(struct model *model)
         flow_open(model, index);
 }
 
+bool flow_skips_why(const struct model *model)
+{
+    const struct flow_group *group = flow_of(model)->group;
+    return group && group->skips_why && group->skips_why(model);
+}
+
 void flow_next(struct model *model)
 {
     struct flow *flow = flow_of(model);
@@ -227,7 +233,9 @@ void flow_next(struct model *model)
         flow_finish(model);
     } else if (flow->step == STEP_WATCH && flow->mode == FLOW_REVIEW) {
         model_home(model);
-    } else if (flow->step == STEP_EXPLAIN && flow->group && flow->group->after_why) {
+    } else if ((flow->step == STEP_EXPLAIN && flow->group && flow->group->after_why) ||
+               (flow->step == STEP_WATCH && flow_skips_why(model))) {
+        flow->then_why = false;
         flow->group->after_why(model);
     } else if (flow->step == STEP_EXPLAIN && flow_act_after(model) != NO_ACT) {
         flow->act = flow_act_after(model);

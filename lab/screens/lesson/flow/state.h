@@ -32,7 +32,8 @@ struct flow_group {
     /* Loads this meeting's attempt into flow.attempt, and returns false if it is a new one.
      * Without this hook nothing is saved, as for a guest. */
     bool (*find_attempt)(struct model *model);
-    bool starts_with_tour;             /* Only the host's screen has Explore. */
+    bool (*starts_with_tour)(const struct model *model); /* Only the host's screen has Explore. */
+    bool (*skips_why)(const struct model *model);        /* Watch then leads to `after_why`. */
     const struct screen *guess_screen; /* Replaces Guess. Its `open` is called for each question. */
     void (*run_ended)(struct model *model); /* The clock is still at the end of the run. */
     void (*after_why)(struct model *model); /* Replaces the step after Why. */

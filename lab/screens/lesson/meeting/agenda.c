@@ -1,12 +1,10 @@
 /* Planning a meeting: who takes part, and which lessons they play. */
 #include "lab/screens/lesson/meeting/agenda.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "lab/app/input/keys.h"
 #include "lab/app/open/open.h"
-#include "lab/app/search/search.h"
 #include "lab/app/view/lesson_list.h"
 #include "lab/screens/lesson/meeting/acts.h"
 #include "lab/screens/lesson/meeting/chat.h"
@@ -32,7 +30,7 @@ uint32_t agenda_act(const struct agenda *agenda, const struct lesson *lesson)
 void agenda_append(struct agenda *plan, const struct lesson *lesson)
 {
     text_add(&TEXT_CLEARED(plan->acts[plan->lesson_count]), act_name(lesson, act_default(lesson)));
-    plan->questions[plan->lesson_count][0] = 0;
+    plan->questions[plan->lesson_count][0] = plan->answers[plan->lesson_count][0] = 0;
     memcpy(plan->lessons[plan->lesson_count++], lesson->id, SAVED_LESSON_BYTES);
 }
 
@@ -63,6 +61,7 @@ void agenda_plan_chapter(struct model *model, uint32_t chapter)
     struct home *home = home_of(model);
     propose(model, &home->book.chapters[chapter]);
     meeting_of(model)->cursor = meeting_find_lesson(model, meeting_of(model)->plan.lessons[0]);
+    meeting_of(model)->is_proposal = false;
     home->chapter = (uint8_t)(chapter + 1);
     if (!home->by_chapter) /* The chapter's other lessons are then next to the planned ones. */
         home_switch_view(model);
@@ -91,8 +90,10 @@ static void open_agenda(struct model *model)
     for (uint32_t i = 0; i < home_of(model)->lesson_count; i++)
         meeting_read_outline(model, i);
     meeting_recall_last(model);
-    if (!meeting->plan.lesson_count)
+    if (agenda_is_empty(&meeting->plan)) {
         propose(model, NULL);
+        meeting->is_proposal = true;
+    }
     uint32_t first = meeting_find_lesson(model, meeting->plan.lessons[0]);
     meeting->cursor = first < home_of(model)->lesson_count ? first : 0;
     model->message[0] = 0;
@@ -135,6 +136,7 @@ void agenda_plan_selected(struct model *model, uint32_t act)
     if (position == plan->lesson_count)
         agenda_append(plan, lesson);
     text_add(&TEXT_CLEARED(plan->acts[position]), act_name(lesson, act));
+    meeting_of(model)->is_proposal = false;
     store_plan(model);
 }
 
@@ -172,7 +174,7 @@ static bool choose_planned_question(struct model *model, const struct key *key)
 
 bool agenda_has_summary(const struct model *model)
 {
-    return !meeting_is_unfinished(model) && meeting_of(model)->agenda.lesson_count > 0;
+    return !meeting_is_unfinished(model) && !agenda_is_empty(&meeting_of(model)->agenda);
 }
 
 static void show_last_summary(struct model *model)
@@ -196,6 +198,9 @@ static void remove_selected(struct model *model)
             (plan->lesson_count - position) * sizeof *plan->acts);
     memmove(plan->questions[position], plan->questions + position + 1,
             (plan->lesson_count - position) * sizeof *plan->questions);
+    memmove(plan->answers[position], plan->answers + position + 1,
+            (plan->lesson_count - position) * sizeof *plan->answers);
+    meeting_of(model)->is_proposal = false;
     store_plan(model);
 }
 
@@ -207,12 +212,43 @@ static void toggle_selected(struct model *model)
 
 static void start(struct model *model)
 {
-    if (meeting_of(model)->plan.lesson_count)
+    if (!agenda_is_empty(&meeting_of(model)->plan))
         meeting_start(model);
     else
         model_tell(model, "%s",
                    tr(model->language, "Select a lesson and press a to add it first.",
                       "먼저 강의를 선택하고 a로 추가하세요."));
+}
+
+static void toggle_tours(struct model *model)
+{
+    meeting_of(model)->plan.has_tours = !meeting_of(model)->plan.has_tours;
+    store_plan(model);
+}
+
+static const char *get_tours_key_label(const struct model *model, uint32_t scroll_most)
+{
+    (void)scroll_most;
+    return meeting_of(model)->plan.has_tours
+               ? tr(model->language, "skip the tours", "실험과 해설 빼기")
+               : NULL;
+}
+
+static bool has_discussions(const struct model *model)
+{
+    return meeting_of(model)->plan.discussions.count > 0;
+}
+
+static void remove_last_discussion(struct model *model)
+{
+    meeting_of(model)->plan.discussions.count--;
+    store_plan(model);
+}
+
+static void open_question_field(struct model *model)
+{
+    field_clear(&model->field);
+    model->asking = &question_field;
 }
 
 static void move_cursor(struct model *model, int by)
@@ -267,40 +303,6 @@ static void edit_names(struct model *model)
     model->asking = &names_field;
 }
 
-/* --- Search ----------------------------------------------------------------------------------- */
-
-/* Selects the best lesson of home's search, so that `a` can add it. */
-static void select_match(struct model *model)
-{
-    struct found *found = malloc(sizeof *found);
-    uint32_t count = found && search(model, model->field.text, found) ? found->count : 0, row = 0;
-    while (row < count && found->rows[row].kind != FOUND_LESSON)
-        row++;
-    if (row < count) {
-        meeting_of(model)->cursor = found->rows[row].lesson;
-        keys_leave_field(model);
-        if (found->note)
-            model_tell(model, "%s", found->note);
-    } else {
-        model_tell(model, "%s",
-                   tr(model->language, "No lesson matches.", "일치하는 강의가 없습니다."));
-    }
-    free(found);
-}
-
-static const struct action search_keys[] = {
-    {"Enter", ON_LINE, {"search", "검색"}, .call = select_match},
-    {"Esc", ON_LINE, {"cancel", "취소"}, .call = keys_leave_field},
-    {0}};
-static const struct screen lesson_search_field = {
-    .keys = search_keys, .stands = FIELD_IN_PROMPT, .label = {"find a lesson", "강의 찾기"}};
-
-static void open_search(struct model *model)
-{
-    field_clear(&model->field);
-    model->asking = &lesson_search_field;
-}
-
 /* --- Keys ------------------------------------------------------------------------------------- */
 
 static const struct action planning_keys[] = {
@@ -321,7 +323,17 @@ static const struct action planning_keys[] = {
     {"Backspace", UNLISTED, {"remove", "빼기"}, .call = remove_selected},
     {"Space", IN_HELP, {"add or remove", "추가하거나 빼기"}, .call = toggle_selected},
     {"e", ON_LINE, {"edit names", "이름 편집"}, .call = edit_names},
-    {"/", ON_LINE, {"search", "검색"}, .call = open_search},
+    {"/", IN_HELP, {"type a question", "질문 입력"}, .call = open_question_field},
+    {"x",
+     ON_LINE,
+     {"remove a discussion", "토론 빼기"},
+     .call = remove_last_discussion,
+     .here = has_discussions},
+    {"t",
+     IF_ROOM,
+     {"add the tours", "실험과 해설 넣기"},
+     .call = toggle_tours,
+     .says = get_tours_key_label},
     {"y", IN_HELP, {"copy a link", "링크 복사"}, .call = meeting_share_link},
     {"p",
      IN_HELP,

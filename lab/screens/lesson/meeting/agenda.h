@@ -4,9 +4,9 @@
 
 #include "lab/screens/lesson/meeting/meeting.h"
 
-#define USUAL_LESSONS 3
+#define USUAL_LESSONS MEETING_LESSONS
 
-extern const struct screen names_field, act_picker, chapter_picker;
+extern const struct screen names_field, question_field, act_picker, chapter_picker;
 
 /* Returns agenda->lesson_count if the lesson is not on the agenda. */
 uint32_t agenda_position(const struct agenda *agenda, const char *id);

@@ -36,14 +36,7 @@ static void draw_people(const struct model *model, struct canvas *canvas, struct
     if (unnamed)
         text_printf(&list, "%u명: ", agenda->people);
     agenda_add_names(&list, model, agenda, (1u << agenda->people) - 1, true);
-    if (ui_paragraph(canvas, (struct rect){area.row, column, 2, end - column}, 0, STYLE_TEXT,
-                     names) == 1 &&
-        !meeting_is_unfinished(model))
-        ui_text(canvas, area.row + 1, area.column, end, STYLE_TEXT,
-                UI_FIT(area.columns,
-                       tr(model->language, "Paste your questions to plan them.",
-                          "궁금한 질문을 붙여 넣어 보세요."),
-                       tr(model->language, "Paste your questions here.", "")));
+    ui_paragraph(canvas, (struct rect){area.row, column, 2, end - column}, 0, STYLE_TEXT, names);
     if (meeting_is_unfinished(model))
         return;
     column += ui_width(names) + 3;
@@ -51,10 +44,25 @@ static void draw_people(const struct model *model, struct canvas *canvas, struct
     canvas_spot(canvas, area.row, area.column, 1, area.columns, spot_key("e"));
 }
 
+static void draw_question_field(const struct model *model, struct canvas *canvas, struct rect area)
+{
+    ui_slab(canvas, area, STYLE_SURFACE, false);
+    if (model->asking == &question_field) {
+        text_field_draw(canvas, area, &model->field);
+        return;
+    }
+    ui_text(canvas, area.row, area.column + 1, area.column + area.columns, STYLE_TEXT,
+            UI_FIT(area.columns - 2,
+                   tr(model->language, UI_YOU("/") " Type a question, or paste several with Ctrl-V",
+                      UI_YOU("/") " 질문을 입력하거나 Ctrl-V로 여러 개를 붙여 넣으세요"),
+                   tr(model->language, UI_YOU("/") " Type or paste your questions",
+                      UI_YOU("/") " 질문 입력 또는 붙여 넣기")));
+    canvas_spot(canvas, area.row, area.column, 1, area.columns, spot_key("/"));
+}
+
 #define HEADLINE_BYTES 400
-#define HEADLINE_COLUMNS                                                                           \
-    59 /* A longer question is shown without the sentences that lead to it.                        \
-        */
+/* A longer question is shown without the sentences that lead to it. */
+#define HEADLINE_COLUMNS 59
 
 static const char *headline_of(const struct model *model, const struct lesson *lesson,
                                char to[HEADLINE_BYTES])
@@ -98,7 +106,14 @@ static void draw_lessons(const struct model *model, struct canvas *canvas, struc
             canvas_spot(canvas, row, area.column, 1 + canvas->large, area.columns,
                         spot_key((const char[]){(char)('1' + i), 0}));
     }
-    if (!agenda->lesson_count)
+    for (uint32_t i = 0; i < agenda->discussions.count; i++) {
+        int row = area.row + (int)agenda->lesson_count * (1 + canvas->large) + (int)i;
+        int tag = ui_right(canvas, row, end, STYLE_MUTED, tr(model->language, "discuss", "토론"));
+        ui_printf(canvas, row, area.column, end, STYLE_MUTED, "%u", agenda->lesson_count + i + 1);
+        ui_text_ellipsis(canvas, row, area.column + 2 + canvas->large, tag - 1, STYLE_TEXT,
+                         agenda->discussions.items[i].question);
+    }
+    if (agenda_is_empty(agenda))
         ui_paragraph(canvas, area, 0, STYLE_MUTED,
                      tr(model->language,
                         "Select a lesson below and press " UI_YOU("a") " to add it.",
@@ -110,14 +125,16 @@ static void draw_buttons(const struct model *model, struct canvas *canvas, int r
     struct ui_button go = {.key = "Enter",
                            .label = tr(model->language, "Start the meeting", "모임 시작"),
                            .primary = true,
-                           .disabled = !shown_agenda(model)->lesson_count,
+                           .disabled = agenda_is_empty(shown_agenda(model)),
                            .padded = canvas->large};
     struct ui_button other = {.key = "y",
                               .label = tr(model->language, "Copy a link", "링크 복사"),
-                              .disabled = go.disabled,
+                              .disabled = !shown_agenda(model)->lesson_count,
                               .padded = canvas->large};
-    if (model->asking == &names_field) {
-        go.label = tr(model->language, "Use these names", "이름 적용");
+    if (model->asking == &names_field || model->asking == &question_field) {
+        go.label = model->asking == &names_field
+                       ? tr(model->language, "Use these names", "이름 적용")
+                       : tr(model->language, "Add it", "질문 넣기");
         other.key = "Esc";
         other.label = tr(model->language, "Cancel", "취소");
         go.disabled = other.disabled = false;
@@ -141,27 +158,33 @@ static void draw_chapter_key(const struct model *model, struct canvas *canvas, s
                 spot_key("p"));
 }
 
+static void describe_progress(struct text *to, const struct model *model, uint32_t count)
+{
+    if (meeting_is_unfinished(model))
+        text_printf(to, tr(model->language, "at question %u of %u", "질문 %u/%u에서 멈춤"),
+                    home_of(model)->meeting_at, count);
+    else
+        text_printf(to,
+                    tr(model->language,
+                       count == 1 ? "%u question in %u min" : "%u questions in %u min",
+                       "질문 %u개, %u분"),
+                    count, agenda_minutes(model, shown_agenda(model)));
+}
+
 /* Returns the row below the card. */
 static int draw_card(const struct model *model, struct canvas *canvas, struct rect area)
 {
-    uint32_t count = shown_agenda(model)->lesson_count;
+    int lesson_count = (int)shown_agenda(model)->lesson_count;
+    uint32_t count = (uint32_t)lesson_count + shown_agenda(model)->discussions.count;
     bool unfinished = meeting_is_unfinished(model);
     char tag[80];
-    if (unfinished)
-        snprintf(tag, sizeof tag,
-                 tr(model->language, "at question %u of %u", "질문 %u/%u에서 멈춤"),
-                 home_of(model)->meeting_at, count);
-    else
-        snprintf(tag, sizeof tag,
-                 tr(model->language,
-                    count == 1 ? "%u question in %u min" : "%u questions in %u min",
-                    "질문 %u개, %u분"),
-                 count, agenda_minutes(model, shown_agenda(model)));
-    int listed = ui_max(3, (int)count);
+    describe_progress(&TEXT(tag), model, count);
+    int listed = ui_max(canvas->large ? 6 : 3, (int)count + canvas->large * lesson_count);
+    int field_rows = unfinished ? 0 : 1 + canvas->large;
     bool offers_chapters = home_has_book(model) && !unfinished && !model->asking;
-    area.rows = canvas->large   ? 4 + 2 * listed
-                : canvas->phone ? 6 + listed + 2 * offers_chapters
-                                : 3 + listed;
+    area.rows = field_rows + listed + 3 + canvas->large;
+    if (canvas->phone)
+        area.rows += 3 + 2 * offers_chapters;
     const char *legend = agenda_has_summary(model) && !model->asking
                              ? tr(model->language, UI_YOU("r") " last meeting's summary",
                                   UI_YOU("r") " 지난 모임 요약")
@@ -181,6 +204,9 @@ static int draw_card(const struct model *model, struct canvas *canvas, struct re
     if (offers_chapters)
         draw_chapter_key(model, canvas, in);
     int top = in.row + canvas->large, left = canvas->large ? in.columns / 2 - 2 : in.columns / 2;
+    if (field_rows)
+        draw_question_field(model, canvas, (struct rect){top, in.column, 1, in.columns});
+    top += field_rows;
     struct rect people = {top, in.column, 2, canvas->phone ? in.columns : left - 2};
     struct rect lessons = {top, in.column + left, listed, in.columns - left};
     if (canvas->phone)

@@ -16,17 +16,14 @@ _Static_assert(PEOPLE_MAX == CHAT_PEOPLE, "everybody in a chat has a field");
 static void explain_paste(struct model *model)
 {
     model_tell(model, "%s",
-               tr(model->language, "Copy the latest messages from the chat and paste them here.",
-                  "채팅창의 마지막 몇 줄을 복사해서 여기에 붙여 넣으세요."));
+               tr(model->language,
+                  "Copy the chat's latest messages, and press Ctrl-V (Cmd-V) here.",
+                  "채팅창의 마지막 몇 줄을 복사한 뒤 여기서 Ctrl-V(Cmd-V)를 누르세요."));
 }
 
 /* A paste is not a key. This row puts it on the key line, and answers a click there. */
-const struct action paste_keys[] = {{"Ctrl-V",
-                                     ON_LINE,
-                                     {"Paste lines from the chat", "채팅 붙여 넣기"},
-                                     .call = explain_paste,
-                                     .shown = ""},
-                                    {0}};
+const struct action paste_keys[] = {
+    {"Ctrl-V", ON_LINE, {"paste the chat", "채팅 붙여 넣기"}, .call = explain_paste}, {0}};
 
 static uint32_t people(const struct model *model, const char *names[CHAT_PEOPLE])
 {
@@ -115,6 +112,14 @@ static bool unwrap_guess(const struct model *model, struct chat_line *line, stru
     return true;
 }
 
+static enum chat_match match_all_or_none(const struct question *question, struct chat_said *said)
+{
+    if (!question->all || (!chat_means_all(said->text) && !chat_means_none(said->text)))
+        return CHAT_NO_MATCH;
+    text_add_i64(&TEXT_CLEARED(said->value), chat_means_none(said->text) ? 0 : question->all);
+    return CHAT_MATCH;
+}
+
 /* Writes what goes into the person's field to said->value. */
 static enum chat_match find_guess(const struct model *model, struct chat_said *said)
 {
@@ -131,7 +136,7 @@ static enum chat_match find_guess(const struct model *model, struct chat_said *s
     }
     if (flow_question(model)->form == QUESTION_NUMBER) {
         if (!chat_answer(said->text, is_guess, (void *)model, said->value))
-            return CHAT_NO_MATCH;
+            return match_all_or_none(flow_question(model), said);
         return chat_is_negated(said->text) ? CHAT_UNCLEAR : CHAT_MATCH;
     }
     enum chat_match match = match_options(model, said->text, &TEXT_CLEARED(said->value));

@@ -16,6 +16,7 @@ bool guest_line_unwrap(const struct model *model, struct chat_line *line, struct
 
 /* Shows the first takeaway that is still missing, if any (takeaway.c). */
 void takeaways_pasted(struct model *model);
-void takeaway_keep_draft(struct model *model); /* Stores the open field if it has changed. */
+void takeaway_keep_draft(struct model *model);   /* Stores the open field if it has changed. */
+void discussion_keep_draft(struct model *model); /* Likewise (discussion_screen.c). */
 
 #endif

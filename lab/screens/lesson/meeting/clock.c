@@ -37,7 +37,8 @@ void meeting_tick(struct model *model)
     if (!model->wall_ms)
         return;
     meeting->now_ms = model->wall_ms();
-    if (meeting_is_on(model) && meeting->now_ms / 1000 != before_ms / 1000)
+    if ((meeting_is_on(model) || model->screen == &discussion_screen) &&
+        meeting->now_ms / 1000 != before_ms / 1000)
         model->redraw = true;
 }
 
@@ -83,11 +84,12 @@ static uint32_t get_step_minutes(const struct model *model, const struct agenda 
     uint32_t act = act_find(lesson, agenda->acts[position]);
     for (uint32_t i = 0; i < lesson->text[LANGUAGE_EN].question_count; i++)
         questions += lesson->text[LANGUAGE_EN].questions[i].part == act;
+    uint32_t tour_stops = agenda->has_tours ? outline->tour_stops : 0;
     const uint32_t minutes[MEETING_STEPS] = {
-        [EXPLORE] = (outline->tour_stops + TOUR_STOPS_PER_MINUTE - 1) / TOUR_STOPS_PER_MINUTE,
+        [EXPLORE] = (tour_stops + TOUR_STOPS_PER_MINUTE - 1) / TOUR_STOPS_PER_MINUTE,
         [GUESS] = questions * GUESS_MINUTES,
         [WATCH] = WATCH_MINUTES,
-        [WHY] = WHY_MINUTES,
+        [WHY] = agenda->has_tours || !outline->has_table ? WHY_MINUTES : 0,
         [CONCLUSION] = outline->has_table ? CONCLUSION_MINUTES : 0};
     return minutes[step];
 }
@@ -104,7 +106,8 @@ uint32_t agenda_topic_minutes(const struct model *model, const struct agenda *ag
 static uint32_t count_minutes_from(const struct model *model, const struct agenda *agenda,
                                    uint32_t first)
 {
-    uint32_t minutes = TAKEAWAY_MINUTES;
+    uint32_t minutes = (agenda->lesson_count ? TAKEAWAY_MINUTES : 0) +
+                       agenda->discussions.count * DISCUSSION_MINUTES;
     for (uint32_t i = first; i < agenda->lesson_count; i++)
         minutes += agenda_topic_minutes(model, agenda, i);
     return minutes;
@@ -138,24 +141,27 @@ void meeting_add_minutes(struct text *to, uint64_t time_ms)
                 (unsigned)(time_ms % MINUTE_MS / 1000));
 }
 
+static const struct page_tab step_tabs[LANGUAGES][MEETING_STEPS] = {
+    [LANGUAGE_EN] = {{"Explore", NULL},
+                     {"Guess", NULL},
+                     {"Watch", NULL},
+                     {"Why", NULL},
+                     {"Answer", NULL},
+                     {"Takeaway", NULL}},
+    [LANGUAGE_KO] = {{"실험", NULL},
+                     {"예측", NULL},
+                     {"관찰", NULL},
+                     {"해설", NULL},
+                     {"결론", NULL},
+                     {"한 줄 정리", NULL}}};
+
 void meeting_header(const struct model *model, struct page_header *header)
 {
-    static const struct page_tab steps[LANGUAGES][MEETING_STEPS] = {
-        [LANGUAGE_EN] = {{"Explore", NULL},
-                         {"Guess", NULL},
-                         {"Watch", NULL},
-                         {"Why", NULL},
-                         {"Answer", NULL},
-                         {"Takeaway", NULL}},
-        [LANGUAGE_KO] = {{"실험", NULL},
-                         {"예측", NULL},
-                         {"관찰", NULL},
-                         {"해설", NULL},
-                         {"결론", NULL},
-                         {"한 줄 정리", NULL}}};
     static char notes[4][96]; /* The header is drawn after this function has returned. */
+    static struct page_tab tabs[MEETING_STEPS];
     const struct meeting *meeting = meeting_of(model);
-    uint32_t number = meeting->at + 1, count = meeting->agenda.lesson_count;
+    uint32_t number = meeting->at + 1,
+             count = meeting->agenda.lesson_count + meeting->agenda.discussions.count;
     char style = UI_LETTER(meeting_runs_late(model) ? STYLE_WARN : STYLE_MUTED), time[24] = "";
     meeting_add_minutes(&TEXT(time), meeting_elapsed_ms(model));
     text_printf(&TEXT(notes[0]),
@@ -183,9 +189,14 @@ void meeting_header(const struct model *model, struct page_header *header)
     int around = is_wide ? 56 + 12 * (first == EXPLORE) : model->columns >= 80 ? 38 : 7;
     header->note = UI_FIT(model->columns - around - ui_width(header->title), notes[0], notes[1],
                           notes[2], notes[3]);
-    header->tabs = steps[model->language] + first;
-    header->tab_count = end - first;
-    header->current = step - first;
+    header->tabs = tabs;
+    header->tab_count = 0;
+    for (int i = first; i < end; i++) {
+        if (i == step)
+            header->current = header->tab_count;
+        if (i != WHY || i == step || !flow_skips_why(model))
+            tabs[header->tab_count++] = step_tabs[model->language][i];
+    }
     header->right = NULL;
     header->steps = true;
 }

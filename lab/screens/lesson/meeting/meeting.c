@@ -9,6 +9,7 @@
 #include "lab/screens/lesson/meeting/acts.h"
 #include "lab/screens/lesson/meeting/chat.h"
 #include "lab/screens/lesson/meeting/guest.h"
+#include "lab/screens/lesson/meeting/pending_tables.h"
 #include "lab/screens/lesson/meeting/records.h"
 #include "lab/screens/lesson/meeting/rounds.h"
 #include "lab/screens/lesson/meeting/storage.h"
@@ -38,6 +39,11 @@ bool meeting_can_play(struct model *model, uint32_t index)
             tr(model->language, "The lesson %s has no question.", "%s 강의에는 질문이 없습니다."),
             lesson->id);
     return lesson && lesson->text[model->language].question_count;
+}
+
+bool agenda_is_empty(const struct agenda *agenda)
+{
+    return !agenda->lesson_count && !agenda->discussions.count;
 }
 
 const char *agenda_name(const struct agenda *agenda, uint32_t person)
@@ -99,9 +105,15 @@ static void run_ended(struct model *model)
     store_recaps(model);
 }
 
+static bool has_tours(const struct model *model)
+{
+    return meeting_of(model)->agenda.has_tours;
+}
+
 static const struct flow_group group = {.joined = meeting_join,
                                         .find_attempt = resume_attempt,
-                                        .starts_with_tour = true,
+                                        .starts_with_tour = has_tours,
+                                        .skips_why = meeting_skips_why,
                                         .guess_screen = &group_guess_screen,
                                         .run_ended = run_ended,
                                         .after_why = meeting_open_conclusion,
@@ -124,7 +136,7 @@ bool meeting_is_unfinished(const struct model *model)
 static void publish(struct model *model)
 {
     const struct meeting *meeting = meeting_of(model);
-    uint32_t count = meeting->agenda.lesson_count;
+    uint32_t count = meeting->agenda.lesson_count + meeting->agenda.discussions.count;
     lessons_of(model)->meeting_ms = meeting->started_ms;
     home_of(model)->half_done = meeting->started_ms != 0;
     home_of(model)->meeting_questions = count;
@@ -139,7 +151,7 @@ static void show_summary(struct model *model)
     store_finish(model);
     meeting->took_ms = meeting_elapsed_ms(model);
     meeting->started_ms = 0;
-    meeting->plan.lesson_count = 0;
+    meeting->plan.lesson_count = meeting->plan.discussions.count = 0;
     home_of(model)->cursor = home_next(model);
     publish(model);
     summary_screen.open(model, 0);
@@ -171,6 +183,19 @@ static void open_current(struct model *model)
         model_tell(model, "%s", error);
 }
 
+/* A meeting without lessons has only its discussions. */
+static void open_first_step(struct model *model)
+{
+    if (meeting_of(model)->agenda.lesson_count || !meeting_of(model)->agenda.discussions.count) {
+        open_current(model);
+        return;
+    }
+    home_of(model)->cursor = HOME_MEETING;
+    store_agenda(model);
+    publish(model);
+    discussion_screen.open(model, 0);
+}
+
 void meeting_start(struct model *model)
 {
     struct meeting *meeting = meeting_of(model);
@@ -182,10 +207,12 @@ void meeting_start(struct model *model)
     meeting->saved_as[0] = 0;
     memset(meeting->records, 0, sizeof meeting->records);
     memset(meeting->takeaways, 0, sizeof meeting->takeaways);
-    meeting->plan.lesson_count = 0;
+    meeting->plan.lesson_count = meeting->plan.discussions.count = 0;
+    meeting->after_tables = NULL;
+    pending_tables_drop(model);
     store_start(model);
     store_plan(model);
-    open_current(model);
+    open_first_step(model);
 }
 
 void meeting_resume(struct model *model)
@@ -193,7 +220,7 @@ void meeting_resume(struct model *model)
     meeting_tick(model);
     store_pause(model);
     records_from_progress(model);
-    open_current(model);
+    open_first_step(model);
 }
 
 void meeting_next(struct model *model)
@@ -219,8 +246,19 @@ void meeting_end_topic(struct model *model)
 {
     if (meeting_has_next_topic(model))
         meeting_next(model);
+    else if (meeting_of(model)->agenda.discussions.count)
+        discussion_screen.open(model, 0);
     else
         meeting_open_takeaways(model);
+}
+
+/* Takeaways are stored with the last lesson, so a meeting without lessons has none. */
+void meeting_end_discussions(struct model *model)
+{
+    if (meeting_is_on(model))
+        meeting_open_takeaways(model);
+    else
+        show_summary(model);
 }
 
 void meeting_finish(struct model *model)
@@ -243,12 +281,12 @@ bool meeting_recall_last(struct model *model)
     struct meeting *meeting = meeting_of(model);
     if (meeting->started_ms)
         return false;
-    if (!meeting->agenda.lesson_count && load_finished(model)) {
+    if (agenda_is_empty(&meeting->agenda) && load_finished(model)) {
         records_from_progress(model);
         meeting->took_ms = meeting_elapsed_ms(model);
         meeting->started_ms = 0;
     }
-    return meeting->agenda.lesson_count > 0;
+    return !agenda_is_empty(&meeting->agenda);
 }
 
 /* A browser can reload at any moment, so what is being typed is stored before it is drawn. */
@@ -256,10 +294,16 @@ static void on_tick(struct model *model)
 {
     meeting_tick(model);
     takeaway_keep_draft(model);
+    discussion_keep_draft(model);
     rounds_keep_draft(model);
     invited_keep_draft(model);
     meeting_record_comparison(model);
     meeting_record_conclusion(model);
+}
+
+static bool shows_clock(const struct model *model)
+{
+    return meeting_is_on(model) || model->screen == &discussion_screen;
 }
 
 static void restored(struct model *model)
@@ -269,5 +313,9 @@ static void restored(struct model *model)
 }
 
 /* Esc in a replay returns to the summary. */
-const struct listener meeting_listener = {
-    .restored = restored, .holds = summary_leave_replay, .ticks = meeting_is_on, .tick = on_tick};
+const struct listener meeting_listener = {.restored = restored,
+                                          .holds = summary_leave_replay,
+                                          .released = pending_tables_drop,
+                                          .work = pending_tables_work,
+                                          .ticks = shows_clock,
+                                          .tick = on_tick};

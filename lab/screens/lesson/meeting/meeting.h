@@ -10,15 +10,17 @@
 #include "lab/app/open/home.h"
 #include "lab/course/progress/comparisons.h"
 #include "lab/course/progress/conclusion.h"
+#include "lab/course/progress/discussions.h"
 #include "lab/course/progress/recap.h"
 #include "lab/screens/lesson/flow/flow.h"
 #include "lab/tui/canvas/canvas.h"
 
-#define MEETING_LESSONS 4
-#define MEETING_PAUSES  8
-#define ACT_NAME_BYTES  32
-#define MINUTE_MS       UINT64_C(60000)
-#define NAME_COLUMNS    8 /* Four names must fit above a guess bar. */
+#define MEETING_LESSONS    4
+#define MEETING_PAUSES     8
+#define ACT_NAME_BYTES     32
+#define DISCUSSION_MINUTES 3
+#define MINUTE_MS          UINT64_C(60000)
+#define NAME_COLUMNS       8 /* Four names must fit above a guess bar. */
 
 /* Who takes part, and which lessons they play. An empty name is shown as a letter. */
 struct agenda {
@@ -27,6 +29,10 @@ struct agenda {
     char lessons[MEETING_LESSONS][SAVED_LESSON_BYTES];
     char acts[MEETING_LESSONS][ACT_NAME_BYTES];   /* See act_find(). */
     char questions[MEETING_LESSONS][ASKED_BYTES]; /* As the group pasted them, or "". */
+    char answers[MEETING_LESSONS]
+                [ACT_NAME_BYTES]; /* The question whose table ends a topic, or "". */
+    bool has_tours; /* Each topic also plays Explore and Why, as all meetings did before 0.11.0. */
+    struct discussions discussions;
 };
 
 /* The steps that a lesson's experiment adds to its topic. */
@@ -61,6 +67,7 @@ struct lesson_record {
 
 struct meeting {
     struct agenda plan; /* The next meeting, as it is being put together. */
+    bool is_proposal; /* Nobody has changed the plan, so the group's first question replaces it. */
     bool played[HOME_LESSONS];
     struct topic_outline outlines[HOME_LESSONS];
     uint32_t cursor;     /* The selected row of the lesson list. */
@@ -76,8 +83,9 @@ struct meeting {
     uint32_t pause_count;
     struct lesson_record records[MEETING_LESSONS];
     char takeaways[PEOPLE_MAX][LINE_BYTES];
-    void (*after_table)(struct model *model); /* It is called once the table is complete. */
-    bool overtype;                            /* The next character replaces the focused guess. */
+    uint32_t discussed;                        /* The index of the discussion that is shown. */
+    void (*after_tables)(struct model *model); /* It is called once every table is complete. */
+    bool overtype;                             /* The next character replaces the focused guess. */
     char draft[FIELD_BYTES + 64]; /* The guess that was last stored as a draft, with its key. */
 
     uint32_t
@@ -90,7 +98,7 @@ struct meeting {
 };
 
 extern const struct screen meeting_screen, group_guess_screen, takeaway_screen, summary_screen,
-    guest_screen, what_if_screen, conclusion_screen;
+    guest_screen, what_if_screen, conclusion_screen, discussion_screen;
 
 static inline struct meeting *meeting_of(const struct model *model)
 {
@@ -107,7 +115,9 @@ void meeting_start(struct model *model);       /* Starts the plan. */
 void meeting_resume(struct model *model);
 void meeting_next(struct model *model); /* Goes to the next lesson, or to the summary. */
 bool meeting_has_next_topic(const struct model *model);
-void meeting_end_topic(struct model *model); /* Goes to the next lesson, or to the takeaways. */
+/* Goes to the next lesson, or else to the discussions and the takeaways. */
+void meeting_end_topic(struct model *model);
+void meeting_end_discussions(struct model *model);
 void meeting_open_takeaways(struct model *model);
 void meeting_finish(struct model *model); /* Leaves the remaining lessons out. */
 
@@ -120,6 +130,7 @@ uint32_t meeting_find_lesson(const struct model *model, const char *id);
 const struct lesson *meeting_lesson(const struct model *model, const char *id); /* Or NULL. */
 /* Returns false, with a message, if the lesson cannot be read or has no question. */
 bool meeting_can_play(struct model *model, uint32_t index);
+bool agenda_is_empty(const struct agenda *agenda);
 const char *agenda_name(const struct agenda *agenda, uint32_t person);
 /* Appends the people of a bit set: "A, B and C". */
 void agenda_add_names(struct text *to, const struct model *model, const struct agenda *agenda,
@@ -152,7 +163,8 @@ void meeting_record_comparison(
 
 /* --- The trade-off table that ends a topic (conclusion_screen.c) ------------------------------ */
 
-void meeting_open_conclusion(struct model *model);   /* Ends the topic if it has no table. */
+void meeting_open_conclusion(struct model *model); /* Ends the topic if it has no table. */
+bool meeting_skips_why(const struct model *model);
 void meeting_record_conclusion(struct model *model); /* Does nothing until the table is complete. */
 bool meeting_can_end_early(const struct model *model);
 void meeting_end_early(struct model *model); /* Goes to the takeaways. */

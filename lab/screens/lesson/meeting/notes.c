@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "lab/app/clock/drive.h"
-#include "lab/app/explore/explore.h"
+#include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/numbers/figures.h"
 #include "lab/app/view/stage.h"
 #include "lab/app/view/status_bar.h"
@@ -53,6 +53,20 @@ static void add_watched(struct text *to, const struct model *model)
     }
 }
 
+/* A cell that is still being computed is left out. */
+static void append_selected_option(struct text *to, const struct model *model)
+{
+    const struct explore *explore = explore_get_state(model);
+    int option = explore->tradeoffs.cursor.option;
+    struct tradeoffs_report report;
+    tradeoffs_make_report(&report, explore, model->language);
+    recap_append_prose(to, report.table->options[option].label.in[model->language]);
+    for (int i = 0; i < report.table->column_count; i++)
+        if (report.figures[option][i].row)
+            text_printf(to, "; %s: %s", report.table->columns[i].measure.label.in[model->language],
+                        report.figures[option][i].text);
+}
+
 static void close_note(struct model *model)
 {
     model->asking = meeting_of(model)->noting_from;
@@ -65,7 +79,11 @@ static void save_note(struct model *model)
     struct text text = TEXT(words);
     const char *remark = model->field.text + strspn(model->field.text, " ");
     text_add(&text, remark);
-    if (model->session && !(explore_is_shown(model) && explore_get_state(model)->stepper)) {
+    if (explore_is_shown(model) && tradeoffs_is_shown(model)) {
+        text_add(&text, *remark ? " (" : "");
+        append_selected_option(&text, model);
+        text_add(&text, *remark ? ")" : "");
+    } else if (model->session && !(explore_is_shown(model) && explore_get_state(model)->stepper)) {
         text_add(&text, *remark ? " (" : "");
         clock_add(&text,
                   explore_is_shown(model) ? explore_get_state(model)->player.shown_ns

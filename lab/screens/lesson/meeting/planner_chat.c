@@ -2,47 +2,65 @@
  * names the people instead. */
 #include <string.h>
 
-#include "lab/app/search/sentence.h"
+#include "lab/base/paste/questions.h"
 #include "lab/screens/lesson/meeting/agenda.h"
 #include "lab/screens/lesson/meeting/chat.h"
+#include "lab/screens/lesson/meeting/planner.h"
 #include "lab/screens/lesson/meeting/storage.h"
 
-/* The preview reads every line again after each key, so the searches are remembered. */
-struct searched_lines {
-    struct searched_line {
-        char text[CHAT_TEXT_BYTES];
-        uint32_t lesson;
-    } lines[CHAT_LINES];
-};
-
-static uint32_t find_lesson_of_line(const struct model *model, uint32_t index)
+static bool has_lesson(const struct model *model, const char *text)
 {
-    static const struct state_type type = {sizeof(struct searched_lines)};
-    struct searched_lines *searched = model_state(model, &type);
-    struct searched_line *line = &searched->lines[index];
-    const char *text = chat_step_of(model)->chat.lines[index].text;
-    if (strcmp(line->text, text) != 0) {
-        text_add(&TEXT_CLEARED(line->text), text);
-        line->lesson = sentence_find_lesson(home_of(model), text);
+    return planner_match_question(model, text).lesson != PLANNER_NO_LESSON;
+}
+
+static bool names_subject(const struct model *model, const char *text)
+{
+    return has_lesson(model, text) || planner_match_question(model, text).is_not_simulated;
+}
+
+/* "SPOF: how do we find one?" has the form of a chat line, but nobody is called SPOF. */
+static void restore_topic_prefix(const struct model *model, struct chat_line *line)
+{
+    if (!line->timed && line->name[0] && strchr(line->text, '?') &&
+        names_subject(model, line->name))
+        chat_line_move_name_into_text(line);
+}
+
+/* In "Does Redis lose data? How do we prevent it?", the second question needs the first. */
+static void prepare_questions(const struct model *model, struct chat *chat)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < chat->count; i++) {
+        struct chat_line line = chat->lines[i];
+        restore_topic_prefix(model, &line);
+        chat_line_tidy_question(&line);
+        if (line.shares_line && count && !names_subject(model, line.text))
+            chat_line_append(&chat->lines[count - 1], line.text);
+        else if (line.text[0])
+            chat->lines[count++] = line;
     }
-    return line->lesson;
+    chat->count = count;
 }
 
 /* One short line among others proves nothing, because a name such as Ha is a topic too. */
 static bool has_pasted_questions(const struct model *model)
 {
     const struct chat *chat = &chat_step_of(model)->chat;
-    uint32_t matches = 0;
+    uint32_t matches = 0, questions = 0;
     for (uint32_t i = 0; i < chat->count && !meeting_is_unfinished(model); i++) {
         const char *text = chat->lines[i].text;
-        if (find_lesson_of_line(model, i) >= home_of(model)->lesson_count)
+        bool is_question = strchr(text, '?') != NULL;
+        questions += is_question;
+        if (model->asking == &question_field || (is_question && !chat->lines[i].name[0]))
+            return true;
+        if (!names_subject(model, text))
             continue;
         matches++;
-        if (matches > 1 || chat->count == 1 || strchr(text, '?') ||
+        if (matches > 1 || chat->count == 1 || is_question ||
             strchr(text, ' ') != strrchr(text, ' '))
             return true;
     }
-    return false;
+    return questions > 1 && questions == chat->count;
 }
 
 /* Whoever asked need not attend, and the "Q1" of "Q1: ..." is nobody. */
@@ -55,71 +73,37 @@ static bool drop_writer_of_question(const struct model *model, struct chat_line 
     return true;
 }
 
-/* Skips "- ", "## " and "1. ", but not the number of "4 GB". */
-static const char *skip_list_marker(const char *line)
-{
-    line += strspn(line, "-*#> ");
-    const char *end = line + strspn(line, "Q0123456789");
-    return (end[0] == '.' || end[0] == ')') && end[1] == ' ' ? end + 2 : line;
-}
-
-static uint32_t find_lesson_of_text(const struct model *model, const char *text)
-{
-    const struct chat *chat = &chat_step_of(model)->chat;
-    for (uint32_t i = 0; i < chat->count; i++)
-        if (strcmp(chat->lines[i].text, text) == 0)
-            return find_lesson_of_line(model, i);
-    return sentence_find_lesson(home_of(model), text);
-}
-
 static bool read_planner_line(const struct model *model, struct chat_said *said)
 {
-    const struct home *home = home_of(model);
-    bool is_bare_question =
-        !said->name[0] && strchr(said->text, '?') && !meeting_is_unfinished(model);
-    if (!is_bare_question && !has_pasted_questions(model))
+    if (!has_pasted_questions(model))
         return names_reader.understands(model, said);
-    uint32_t lesson = find_lesson_of_text(model, said->text);
-    if (lesson >= home->lesson_count) {
-        text_add(&TEXT(said->shown), tr(model->language, "no lesson on this", "맞는 강의 없음"));
-        return false;
+    struct planner_match match = planner_match_question(model, said->text);
+    if (match.lesson != PLANNER_NO_LESSON) {
+        text_add(&TEXT(said->shown),
+                 home_of(model)->lessons[match.lesson]->text[model->language].title);
+        return true;
     }
-    text_add(&TEXT(said->shown), home->lessons[lesson]->text[model->language].title);
-    return true;
+    bool is_question = said->picked || match.is_not_simulated || strchr(said->text, '?');
+    text_add(&TEXT(said->shown),
+             is_question ? tr(model->language, "no lesson: discuss it", "강의 없음: 토론 주제")
+                         : tr(model->language, "not a question", "질문이 아님"));
+    return is_question;
 }
 
-/* Questions on the same lesson share a topic. Returns false if the agenda is full. */
-static bool plan_pasted_question(struct agenda *plan, const struct lesson *lesson,
-                                 const char *question)
-{
-    uint32_t position = agenda_position(plan, lesson->id);
-    if (position == MEETING_LESSONS)
-        return false;
-    if (position == plan->lesson_count)
-        agenda_append(plan, lesson);
-    char *asked = plan->questions[position];
-    struct text text = {asked, ASKED_BYTES, strlen(asked), false};
-    if (!strstr(asked, question) && text.used + 1 + strlen(question) < ASKED_BYTES)
-        text_printf(&text, "%s%s", text.used ? " " : "", question);
-    return true;
-}
-
-/* A list replaces the agenda, whereas a single question joins those that were pasted before. */
+/* A list replaces the agenda, whereas a single question joins those that were planned before. */
 static void use_pasted_questions(struct model *model, const struct chat_said *said, uint32_t count)
 {
-    struct agenda *plan = &meeting_of(model)->plan;
     uint32_t left_out = 0;
-    if (count > 1 || !plan->questions[0][0])
-        plan->lesson_count = 0;
-    for (uint32_t i = 0; i < count; i++) {
-        const struct lesson *lesson =
-            home_of(model)->lessons[find_lesson_of_text(model, said[i].text)];
-        left_out += !plan_pasted_question(plan, lesson, skip_list_marker(said[i].text));
-    }
+    if (count > 1 || meeting_of(model)->is_proposal)
+        planner_clear(model);
+    for (uint32_t i = 0; i < count; i++)
+        left_out += !planner_add_question(model, said[i].text);
+    model->asking = FIELD_NONE;
     if (left_out)
         model_tell(model,
-                   tr(model->language, "A meeting has at most 4 questions, so %u did not fit.",
-                      "모임의 질문은 4개까지라서 %u개는 넣지 못했습니다."),
+                   tr(model->language,
+                      "A meeting has at most 4 lessons and 4 discussions, so %u did not fit.",
+                      "모임에는 강의와 토론을 4개씩만 넣을 수 있어 %u개는 빠졌습니다."),
                    left_out);
     store_plan(model);
 }
@@ -146,7 +130,8 @@ static void use_planner_lines(struct model *model, const struct chat_said *said,
         use_distinct_names(model, said, count);
 }
 
-const struct chat_reader planner_reader = {.unwrap = drop_writer_of_question,
+const struct chat_reader planner_reader = {.prepare_questions = prepare_questions,
+                                           .unwrap = drop_writer_of_question,
                                            .understands = read_planner_line,
                                            .take = use_planner_lines,
                                            .heading = {{"LESSON OR NAME", "강의 또는 이름"}},

@@ -11,6 +11,7 @@
 #include "sim/engine/minmax.h"
 
 #define MAX_ATTEMPTS 16
+#define SHORT_FORMAT "short"
 #define MIN_PAUSE_MS (30 * MINUTE_MS) /* A shorter break counts as time of the meeting. */
 
 static uint64_t wall_ms(const struct model *model)
@@ -27,24 +28,49 @@ static struct saved_result act_key(const struct meeting *meeting, uint32_t at)
     return key;
 }
 
-/* An empty question is stored only to replace an earlier one. */
-static void store_asked(struct model *model, const struct agenda *agenda, uint64_t meeting_ms)
+static struct saved_result make_answer_key(uint64_t meeting_ms, const char *lesson)
 {
-    for (uint32_t i = 0; i < agenda->lesson_count; i++) {
-        struct saved_result key = conclusion_make_asked_key(meeting_ms, agenda->lessons[i]);
-        char stored[ASKED_BYTES] = "";
-        progress_result_find(model->progress, &key, stored, sizeof stored);
-        if (strcmp(stored, agenda->questions[i]) != 0)
-            progress_result_text(model->progress, &key, agenda->questions[i], wall_ms(model));
-    }
+    struct saved_result key = {.topic = "meeting-answer", .started_ms = meeting_ms, .name = "name"};
+    text_add(&TEXT(key.subject), lesson);
+    return key;
 }
 
-static void load_asked(struct model *model, struct agenda *agenda, uint64_t meeting_ms)
+static struct saved_result make_format_key(uint64_t meeting_ms)
 {
+    return (struct saved_result){
+        .topic = "meeting-format", .subject = "steps", .started_ms = meeting_ms, .name = "format"};
+}
+
+/* Stores what the agenda's own record has no room for. The plan has a `meeting_ms` of 0. */
+static void store_details(struct model *model, const struct agenda *agenda, uint64_t meeting_ms)
+{
+    uint64_t now_ms = wall_ms(model);
     for (uint32_t i = 0; i < agenda->lesson_count; i++) {
-        struct saved_result key = conclusion_make_asked_key(meeting_ms, agenda->lessons[i]);
-        progress_result_find(model->progress, &key, agenda->questions[i], ASKED_BYTES);
+        progress_result_update(model->progress,
+                               conclusion_make_asked_key(meeting_ms, agenda->lessons[i]),
+                               agenda->questions[i], now_ms);
+        progress_result_update(model->progress, make_answer_key(meeting_ms, agenda->lessons[i]),
+                               agenda->answers[i], now_ms);
     }
+    progress_result_update(model->progress, make_format_key(meeting_ms),
+                           agenda->has_tours ? "" : SHORT_FORMAT, now_ms);
+    discussions_store(model->progress, meeting_ms, &agenda->discussions, now_ms);
+}
+
+/* A meeting or a plan of an older version has no format, and keeps its tours. */
+static void load_details(struct model *model, struct agenda *agenda, uint64_t meeting_ms)
+{
+    struct saved_result key = make_format_key(meeting_ms);
+    char format[16] = "";
+    progress_result_find(model->progress, &key, format, sizeof format);
+    for (uint32_t i = 0; i < agenda->lesson_count; i++) {
+        key = conclusion_make_asked_key(meeting_ms, agenda->lessons[i]);
+        progress_result_find(model->progress, &key, agenda->questions[i], ASKED_BYTES);
+        key = make_answer_key(meeting_ms, agenda->lessons[i]);
+        progress_result_find(model->progress, &key, agenda->answers[i], ACT_NAME_BYTES);
+    }
+    discussions_load(model->progress, meeting_ms, &agenda->discussions);
+    agenda->has_tours = agenda->lesson_count && strcmp(format, SHORT_FORMAT) != 0;
 }
 
 /* Only the start and the end write this record, so a second lab cannot reopen a finished one. */
@@ -58,7 +84,7 @@ void store_start(struct model *model)
         if (meeting->agenda.acts[i][0])
             progress_result_text(model->progress, &key, meeting->agenda.acts[i], wall_ms(model));
     }
-    store_asked(model, &meeting->agenda, meeting->started_ms);
+    store_details(model, &meeting->agenda, meeting->started_ms);
     save_trouble(model);
 }
 
@@ -73,11 +99,11 @@ void store_plan(struct model *model)
     char lessons[AGENDA_LIST_BYTES] = "", people[sizeof plan->names + 1] = "";
     struct text names = TEXT(people);
     agenda_list_add(&TEXT(lessons), plan, 0);
-    for (uint32_t i = 0; plan->lesson_count && i < plan->people; i++)
+    for (uint32_t i = 0; !agenda_is_empty(plan) && i < plan->people; i++)
         text_printf(&names, "%s\n", plan->names[i]);
     progress_result_text(model->progress, &plan_lessons_key, lessons, wall_ms(model));
     progress_result_text(model->progress, &plan_people_key, people, wall_ms(model));
-    store_asked(model, plan, 0);
+    store_details(model, plan, 0);
     save_trouble(model);
 }
 
@@ -89,7 +115,7 @@ void load_plan(struct model *model)
     uint32_t count = 0;
     progress_result_find(model->progress, &key, text, sizeof text);
     agenda_list_read(plan, text);
-    load_asked(model, plan, 0);
+    load_details(model, plan, 0);
     key = plan_people_key;
     progress_result_find(model->progress, &key, text, sizeof text);
     for (char *rest = text; count < PEOPLE_MAX && strchr(rest, '\n');)
@@ -106,12 +132,20 @@ void store_recaps(struct model *model)
     save_trouble(model);
 }
 
-void store_conclusions(struct model *model)
+void store_conclusions(struct model *model, uint32_t position, const struct saved_attempt *attempt)
 {
-    const struct lesson_record *record = &meeting_of(model)->records[meeting_of(model)->at];
+    const struct lesson_record *record = &meeting_of(model)->records[position];
     for (enum language language = 0; language < LANGUAGES; language++)
-        conclusion_store(model->progress, &flow_of(model)->attempt, language,
-                         &record->conclusions[language], wall_ms(model));
+        conclusion_store(model->progress, attempt, language, &record->conclusions[language],
+                         wall_ms(model));
+    save_trouble(model);
+}
+
+void store_discussions(struct model *model)
+{
+    const struct meeting *meeting = meeting_of(model);
+    discussions_store(model->progress, meeting->started_ms, &meeting->agenda.discussions,
+                      wall_ms(model));
     save_trouble(model);
 }
 
@@ -270,7 +304,7 @@ static bool load_meeting(struct model *model, uint64_t started_ms)
         struct saved_result key = act_key(meeting, i);
         progress_result_find(model->progress, &key, meeting->agenda.acts[i], ACT_NAME_BYTES);
     }
-    load_asked(model, &meeting->agenda, started_ms);
+    load_details(model, &meeting->agenda, started_ms);
     return true;
 }
 

@@ -10,7 +10,8 @@ void store_agenda(struct model *model);
 void store_plan(struct model *model); /* The next meeting, whose link may have been sent. */
 void store_recaps(struct model *model);
 void store_comparison(struct model *model, uint32_t index); /* Of the current lesson. */
-void store_conclusions(struct model *model);
+void store_conclusions(struct model *model, uint32_t position, const struct saved_attempt *attempt);
+void store_discussions(struct model *model);
 void store_finish(struct model *model);
 /* Records the time since the meeting's last change as a pause, if it was long. */
 void store_pause(struct model *model);

@@ -11,6 +11,7 @@
 #include "lab/app/view/page.h"
 #include "lab/base/errors.h"
 #include "lab/course/progress/retro.h"
+#include "lab/screens/lesson/meeting/pending_tables.h"
 #include "lab/screens/lesson/steps/markdown_file.h"
 #include "lab/session/link.h"
 #include "lab/tui/term/host.h"
@@ -56,8 +57,7 @@ static bool write_retro(struct model *model, const struct saved_meeting *saved,
                                 .lessons = home_of(model)->lessons,
                                 .lesson_count = home_of(model)->lesson_count,
                                 .path = host_is_page() ? NULL : name,
-                                .site =
-                                    host_is_page() && !link_is_page_local() ? link_page() : NULL};
+                                .site = host_is_page() ? link_page() : NULL};
     if (retro.path && !retro_runs_write(&retro, saved, run, sizeof run)) {
         error_set(error, ERROR_NO_OUTPUT_FILE, 0, run, strerror(errno));
         output_file_drop(output);
@@ -70,8 +70,22 @@ static bool write_retro(struct model *model, const struct saved_meeting *saved,
     return false;
 }
 
+/* Returns true if the step has to wait, because it needs the figures of every table. */
+static bool wait_for_tables(struct model *model, void (*step)(struct model *))
+{
+    if (!pending_tables_exist(model))
+        return false;
+    meeting_of(model)->after_tables = step;
+    model_tell(
+        model, "%s",
+        tr(model->language, "Finishing the tables first...", "표를 마저 계산하고 있습니다..."));
+    return true;
+}
+
 static void save(struct model *model)
 {
+    if (wait_for_tables(model, save))
+        return;
     struct meeting *meeting = meeting_of(model);
     char name[MARKDOWN_NAME_BYTES];
     struct saved_meeting saved;
@@ -158,6 +172,8 @@ static void copy(struct model *model)
     const struct meeting *meeting = meeting_of(model);
     const struct agenda *agenda = &meeting->agenda;
     struct text text = TEXT_CLEARED(styled);
+    if (wait_for_tables(model, copy))
+        return;
     for (uint32_t i = 0; i < agenda->lesson_count; i++) {
         const struct lesson_record *record = &meeting->records[i];
         const struct recap *recap = &record->recaps[model->language];
@@ -177,6 +193,11 @@ static void copy(struct model *model)
                         record->comparisons[k].heading[model->language],
                         record->comparisons[k].link);
         append_takeaways(&text, model, recap->parts[RECAP_PROMPT], record->takeaways);
+    }
+    for (uint32_t i = 0; i < agenda->discussions.count; i++) {
+        text_printf(&text, "%s[%u] %s\n", text.used ? "\n" : "", agenda->lesson_count + i + 1,
+                    agenda->discussions.items[i].question);
+        add_labeled(&text, model, RETRO_ANSWER, agenda->discussions.items[i].outcome);
     }
     append_takeaways(&text, model, recap_closing_prompt(model->language), meeting->takeaways);
     ui_unstyled(plain, sizeof plain, styled);

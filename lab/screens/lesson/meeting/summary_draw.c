@@ -202,6 +202,17 @@ static int draw_lesson(const struct model *model, struct canvas *canvas, int top
     return row - top + draw_takeaways(model, canvas, row, record->takeaways);
 }
 
+static int draw_discussion(const struct model *model, struct canvas *canvas, int top,
+                           const struct discussion *discussion)
+{
+    const struct rect area = {top, 2, 0, canvas->columns - 2};
+    ui_heading(canvas, top, 0, canvas->columns, tr(model->language, "Discussion", "토론"), NULL);
+    int row = top + 1 + add_text(canvas, area, top + 1, 0, STYLE_STRONG, discussion->question);
+    if (discussion->outcome[0])
+        row += add_text(canvas, area, row, 0, STYLE_TEXT, discussion->outcome);
+    return row - top;
+}
+
 static void add_score(struct text *to, const struct model *model)
 {
     const struct meeting *meeting = meeting_of(model);
@@ -222,8 +233,9 @@ static void add_score(struct text *to, const struct model *model)
     else if (all)
         text_printf(to, UI_STRONG("%u of your %u guesses %s right.") " ", right, all,
                     right == 1 ? "was" : "were");
-    text_add(to, tr(model->language, "For homework, finish each lesson on your own.",
-                    "각 강의의 나머지는 숙제로 각자 마무리하세요."));
+    if (meeting->agenda.lesson_count)
+        text_add(to, tr(model->language, "For homework, finish each lesson on your own.",
+                        "각 강의의 나머지는 숙제로 각자 마무리하세요."));
 }
 
 /* Draws from the row `top` on, which may be above the canvas. Returns the number of rows. */
@@ -235,6 +247,8 @@ static int draw_page(const struct model *model, struct canvas *canvas, int top)
     for (uint32_t i = 0; i < meeting_of(model)->agenda.lesson_count; i++)
         row += 1 + draw_lesson(model, canvas, row + 1, i);
     const struct meeting *meeting = meeting_of(model);
+    for (uint32_t i = 0; i < meeting->agenda.discussions.count; i++)
+        row += 1 + draw_discussion(model, canvas, row + 1, &meeting->agenda.discussions.items[i]);
     int rows = draw_takeaways(model, canvas, row + 1, meeting->takeaways);
     if (rows) {
         ui_heading(canvas, row + 1, 0, canvas->columns,
@@ -263,13 +277,13 @@ static void draw_buttons(const struct model *model, struct canvas *canvas, int r
 void summary_draw(const struct model *model, struct canvas *canvas)
 {
     const struct meeting *meeting = meeting_of(model);
-    uint32_t count = meeting->agenda.lesson_count;
+    uint32_t count = meeting->agenda.lesson_count + meeting->agenda.discussions.count;
     char time[24] = "", right[80];
     meeting_add_minutes(&TEXT(time), meeting->took_ms);
     snprintf(right, sizeof right,
              tr(model->language,
-                count == 1 ? "%u lesson in " UI_STRONG("%s") : "%u lessons in " UI_STRONG("%s"),
-                "강의 %u개, " UI_STRONG("%s")),
+                count == 1 ? "%u question in " UI_STRONG("%s") : "%u questions in " UI_STRONG("%s"),
+                "질문 %u개, " UI_STRONG("%s")),
              count, time);
     struct rect area = page_header(
         canvas, &(struct page_header){.title = tr(model->language, "Study group", "스터디 모임"),

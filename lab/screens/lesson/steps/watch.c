@@ -189,8 +189,10 @@ static void take_result(struct stage *stage, const struct canvas *canvas, struct
 {
     enum language language = stage->model->language;
     card->frame.title = tr(language, "Result", "결과");
-    card->buttons[0] =
-        (struct ui_button){.key = "Enter", .label = tr(language, "See why", "해설 보기")};
+    card->buttons[0] = (struct ui_button){.key = "Enter",
+                                          .label = flow_skips_why(stage->model)
+                                                       ? tr(language, "See the answer", "결론 보기")
+                                                       : tr(language, "See why", "해설 보기")};
     card->buttons[1] = (struct ui_button){
         .key = "v",
         .label = canvas->phone ? tr(language, "Replay", "다시 보기")

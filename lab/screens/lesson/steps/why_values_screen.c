@@ -254,7 +254,9 @@ static const struct action keys[] = {{"Enter", IN_HELP, {"run", "실행"}, .call
                                       .useful = has_several_settings},
                                      {"Up", UNLISTED, {"", ""}, .step = select_setting, .by = -1},
                                      {"Tab", UNLISTED, {"", ""}, .step = select_setting, .by = 1},
-                                     {"Ctrl-R",
+                                     /* This key was released, but a browser keeps it for itself. */
+                                     {"Ctrl-R", UNLISTED, .call = press_reset},
+                                     {"Ctrl-X",
                                       ON_LINE,
                                       {"reset to the lesson's values", "강의 값으로 되돌리기"},
                                       .call = press_reset,

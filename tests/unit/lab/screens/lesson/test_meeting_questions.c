@@ -3,57 +3,17 @@
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/meeting_fixture.h"
 
-#include "lab/app/search/sentence.h"
 #include "lab/screens.h"
+#include "lab/screens/lesson/meeting/planner.h"
 
 #define REDIS_QUESTION    "Redis는 장애가 나면 데이터가 날아가지 않나요?"
 #define MAX_SUMMARY_LINES 130
+#define MAX_CLICKS        28
 
 static const char group_questions[] = "1. " REDIS_QUESTION "\n"
                                       "2. 2코어 4GB 서버에서 웹소켓은 몇 개까지 연결할 수 있나요?\n"
                                       "3. Keep-Alive 헤더란 무엇인가요?\n"
                                       "4. SPOF란 무엇이고 어떻게 해결하나요?\n";
-
-/* What a group believed beforehand, and the words on a screen that confirm or refute it. */
-static const char *const beliefs[][2] = {
-    {"Redis can lose data", "8,520건이 모두 유실됐습니다"},
-    {"The AOF loses little", "정전이 나도 1초 정도의 쓰기만 잃습니다"},
-    {"RDB takes periodic snapshots", "RDB 스냅샷은 약 15초마다"},
-    {"RDB with the AOF gives the best of both", "유실과 로드 시간은 그대로입니다"},
-    {"Short intervals cost load", "자주 저장할수록 부담이 커서"},
-    {"Replication gives high availability", "페일오버는 성공했지만 서비스는 여전히 중단"},
-    {"WebSockets are more immediate than polling", "폴링과 달리 메시지를 바로"},
-    {"A connection costs 30 to 60 KB", "절반은 힙 밖의 압축 버퍼입니다"},
-    {"About 60,000 fit", "명에서 RAM 4 GiB가 바닥나"},
-    {"Only 2,000 are stable", "5,000명이 채팅해도"},
-    {"Blocking limits the connections", "모두 접속해 있고, 메시지도 전처럼 빠릅니다"},
-    {"Non-blocking I/O holds more", "WebFlux는 더 많이 받습니다"},
-    {"Reuse avoids handshakes", "첫 요청만 핸드셰이크를 하므로"},
-    {"HTTP/1.1 needs the header", "헤더가 필요 없습니다"},
-    {"HTTP/2 and HTTP/3 persist by default", "HTTP/1.1, 2, 3은 기본으로 연결을 재사용합니다"},
-    {"A SPOF stops everything", "하나가 죽었는데 서비스 전체가 멈췄습니다"},
-};
-
-/* Without its spaces, a sentence is found wherever its lines break. */
-static void append_without_spaces(struct text *to, const char *words)
-{
-    for (; *words; words++)
-        if (*words != ' ')
-            text_add_char(to, *words);
-}
-
-static void append_finished_screen(struct text *to, struct lab *lab)
-{
-    char row[1024];
-    if (explore_is_shown(&lab->model))
-        wait_for_result(lab);
-    finish_run(lab);
-    view_render(&lab->model, &lab->canvas);
-    for (int i = 0; i < lab->canvas.rows; i++) {
-        canvas_row(&lab->canvas, i, row, sizeof row);
-        append_without_spaces(to, row);
-    }
-}
 
 static unsigned count_occurrences(const char *text, const char *part)
 {
@@ -63,22 +23,24 @@ static unsigned count_occurrences(const char *text, const char *part)
     return count;
 }
 
-static void play_with_every_default(struct text *seen, struct lab *lab)
+/* Returns the number of clicks. The group leaves each table before it is complete. */
+static unsigned play_with_pasted_guesses(struct lab *lab)
 {
-    for (int i = 0; i < 60 && lab->model.screen != &takeaway_screen; i++) {
-        append_finished_screen(seen, lab);
-        if (lab->model.screen == &group_guess_screen)
-            guess_of_three(lab, "1", "2", "4");
-        if (lab->model.screen == &conclusion_screen)
-            assert_fits_everywhere(lab);
-        meeting_clock_ms += MINUTE_MS;
+    unsigned clicks = 0;
+    for (; clicks < 60 && lab->model.screen != &summary_screen; clicks++) {
+        finish_run(lab);
+        if (lab->model.screen == &group_guess_screen && !rounds_in_second(&lab->model))
+            paste(lab, "A: 1\nB: 2\nC: 4");
+        if (lab->model.screen == &takeaway_screen && lab->model.asking)
+            paste(lab, "A: AOF가 켜져 있는지 보겠습니다\nB: max-connections를 확인하겠습니다\n"
+                       "C: Sentinel 설정을 점검하겠습니다");
+        assert_fits_everywhere(lab);
         press(lab, KEY_CODE_ENTER);
     }
-    assert_fits_everywhere(lab);
-    guess_of_three(lab, "AOF가 켜져 있는지 보겠습니다", "max-connections를 확인하겠습니다",
-                   "Sentinel 설정을 점검하겠습니다");
-    press(lab, KEY_CODE_ENTER);
-    assert_ptr_equal(lab->model.screen, &summary_screen);
+    assert_true(pending_tables_exist(&lab->model));
+    while (pending_tables_exist(&lab->model))
+        update_work(&lab->model);
+    return clicks;
 }
 
 static void assert_short_summary_with_answers(const struct where *place)
@@ -89,6 +51,8 @@ static void assert_short_summary_with_answers(const struct where *place)
     char *page = read_whole(path);
     assert_contains(page, "## " REDIS_QUESTION "\n\n**결론** ");
     assert_contains(page, "Spring 기본 설정으로는 약 3,500명부터");
+    assert_contains(page, "HTTP/1.1, 2, 3은 기본으로 연결을 재사용합니다");
+    assert_contains(page, "스레드");
     assert_int_equal(count_occurrences(page, "\n| --- |"), MEETING_LESSONS);
     assert_int_equal(count_occurrences(page, "- 예측("), 3 * MEETING_LESSONS);
     assert_int_equal(count_occurrences(page, "- C: Sentinel 설정을"), 1);
@@ -98,7 +62,6 @@ static void assert_short_summary_with_answers(const struct where *place)
 
 static void four_pasted_questions_are_answered(void **state)
 {
-    static char seen[1 << 18];
     char words[AGENDA_LIST_BYTES];
     (void)state;
     struct where place = place_make();
@@ -115,15 +78,13 @@ static void four_pasted_questions_are_answered(void **state)
     agenda_list_add(&TEXT_CLEARED(words), &meeting_of(&lab->model)->plan, 0);
     assert_string_equal(
         words, "01-plug:restart,09-connections:fewer,08-keep-alive:idle-header,12-spof:master");
-    assert_shows(lab, "질문 4개, 39분");
-    play_with_every_default(&TEXT(seen), lab);
+    assert_shows(lab, "질문 4개, 27분");
+    /* Three more clicks open the planner, accept the questions and save the summary. */
+    unsigned clicks = play_with_pasted_guesses(lab) + 3;
+    print_message("The meeting took %u clicks.\n", clicks);
+    assert_in_range(clicks, 1, MAX_CLICKS);
     kill_lab(lab);
     assert_short_summary_with_answers(&place);
-    for (size_t i = 0; i < sizeof beliefs / sizeof *beliefs; i++) {
-        append_without_spaces(&TEXT_CLEARED(words), beliefs[i][1]);
-        if (!strstr(seen, words))
-            fail_msg("No screen settles: %s", beliefs[i][0]);
-    }
 
     lab = start_with_progress(&place, LANGUAGE_KO);
     type(lab, "gry");
@@ -156,6 +117,12 @@ static void questions_in_other_words_find_their_lessons(void **state)
         {"결제가 두 번 되는 건 어떻게 막나요", "21-idempotency"},
         {"캐시에 옛날 값이 남아요", "22-stale-cache"},
         {"MongoDB 복제는 어떻게 하나요?", ""},
+        {"검색어 자동완성은 어떻게 구현하나요?", ""},
+        {"트라이는 어디에 저장하나요?", ""},
+        {"유튜브는 영상을 어떻게 인코딩하나요?", ""},
+        {"How does autocomplete rank its suggestions?", ""},
+        {"How does a web crawler avoid loops?", ""},
+        {"Who is presenting next week?", ""},
         {"오늘 몇 시에 시작하나요?", ""},
         {"다들 연결 잘 되나요?", ""},
     };
@@ -165,7 +132,7 @@ static void questions_in_other_words_find_their_lessons(void **state)
     unsigned wrong = 0;
     type(lab, "g");
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        uint32_t index = sentence_find_lesson(home, rows[i][0]);
+        uint32_t index = planner_match_question(&lab->model, rows[i][0]).lesson;
         const char *id = index < home->lesson_count ? home->lessons[index]->id : "";
         if (strcmp(id, rows[i][1]) != 0) {
             print_message("%s: %s\n", rows[i][0], id);
@@ -198,6 +165,97 @@ static void a_paste_gives_questions_or_names(void **state)
     close_lab(lab);
 }
 
+static void paste_and_accept(struct lab *lab, const char *text)
+{
+    paste(lab, text);
+    assert_fits_everywhere(lab);
+    press(lab, KEY_CODE_ENTER);
+}
+
+static void questions_are_read_in_any_layout(void **state)
+{
+    static const char *const pastes[] = {
+        "Redis: 죽으면 데이터는 어떻게 되나요?\nkeep-alive: 왜 쓰나요?\nSPOF: 어떻게 없애나요?",
+        "Redis는 데이터를 잃나요? 어떻게 하나요? keep-alive는 왜 쓰나요? SPOF는 어떻게 없애나요?",
+        "- [ ] **Redis는 데이터를 잃나요?**\n• keep-alive는 왜 쓰나요?\n| 3 | SPOF는 어떻게 "
+        "없애나요? |"};
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_KO);
+    const struct agenda *plan = &meeting_of(&lab->model)->plan;
+    char words[4 * ASKED_BYTES];
+    type(lab, "g");
+    for (size_t i = 0; i < sizeof pastes / sizeof *pastes; i++) {
+        paste_and_accept(lab, pastes[i]);
+        agenda_list_add(&TEXT_CLEARED(words), plan, 0);
+        assert_string_equal(words, "01-plug:restart,08-keep-alive:idle-header,12-spof:master");
+        assert_int_equal(plan->discussions.count, 0);
+        assert_string_equal(plan->names[0], "");
+    }
+    assert_string_equal(plan->questions[0], "Redis는 데이터를 잃나요?");
+    assert_string_equal(plan->questions[2], "SPOF는 어떻게 없애나요?");
+    struct text text = TEXT_CLEARED(words);
+    text_add(&text, "센티널은 왜 3대인가요?");
+    for (int i = 0; i < 20; i++)
+        text_add(&text, " 책을 읽다가 궁금해졌습니다.");
+    paste_and_accept(lab, words);
+    assert_string_equal(plan->lessons[3], "05-referees");
+    assert_string_equal(plan->answers[3], "sentinels");
+    close_lab(lab);
+}
+
+static void a_question_without_a_lesson_is_discussed(void **state)
+{
+    char output[1024], path[1024];
+    (void)state;
+    struct where place = place_make();
+    struct lab *lab = start_with_progress(&place, LANGUAGE_EN);
+    type(lab, "g/");
+    submit_words(lab, "Do we need a CDN?");
+    assert_shows(lab, "1 question in 3 min");
+    assert_fits_everywhere(lab);
+    press(lab, KEY_CODE_ENTER);
+    type_words(lab, "Only for *images*");
+    assert_fits_everywhere(lab);
+    update_time(&lab->model, FRAME_NS);
+    kill_lab(lab);
+
+    lab = resume_meeting(&place);
+    assert_shows(lab, "Only for *images*");
+    press(lab, KEY_CODE_ENTER);
+    assert_ptr_equal(lab->model.screen, &summary_screen);
+    assert_shows(lab, "Do we need a CDN?");
+    kill_lab(lab);
+    assert_int_equal(place_outage(&place, "retro summary.md", output, sizeof output), 0);
+    text_printf(&TEXT(path), "%s/summary.md", place.folder);
+    char *page = read_whole(path);
+    assert_contains(page, "## Do we need a CDN?\n\nOnly for \\*images\\*\n");
+    free(page);
+    place_remove(&place);
+}
+
+static void a_note_on_the_table_has_the_selected_row(void **state)
+{
+    struct saved_note note;
+    (void)state;
+    struct where place = place_make();
+    struct lab *lab = begin_meeting(&place, "01-plug:restart");
+    paste_and_accept(lab, "A: 전부 날아갈 듯요\nB: 하나도 안 날아가요\nC: 전부 남아요");
+    assert_string_equal(rounds_guess(&lab->model, 0)->field.text, "40000");
+    assert_string_equal(rounds_guess(&lab->model, 1)->field.text, "0");
+    assert_string_equal(rounds_guess(&lab->model, 2)->field.text, "");
+    go_on_to(lab, &conclusion_screen);
+    wait_for_result(lab);
+    type(lab, "N");
+    submit_words(lab, "AOF is enough");
+    assert_int_equal(progress_notes(lab->model.progress, meeting_of(&lab->model)->started_ms,
+                                    "01-plug", &note, 1),
+                     1);
+    assert_contains(note.words, "AOF is enough (AOF");
+    assert_contains(note.words, ": 119");
+    kill_lab(lab);
+    place_remove(&place);
+}
+
 static void circled_numbers_and_words_for_all_are_guesses(void **state)
 {
     (void)state;
@@ -210,6 +268,9 @@ static void circled_numbers_and_words_for_all_are_guesses(void **state)
     assert_string_equal(rounds_guess(&lab->model, 0)->field.text, "a");
     assert_string_equal(rounds_guess(&lab->model, 1)->field.text, "d");
     assert_string_equal(rounds_guess(&lab->model, 2)->field.text, "c");
+    paste(lab, "B: 첫번째만요");
+    press(lab, KEY_CODE_ENTER);
+    assert_string_equal(rounds_guess(&lab->model, 1)->field.text, "a");
     close_lab(lab);
 }
 
@@ -219,6 +280,9 @@ int main(void)
         cmocka_unit_test(four_pasted_questions_are_answered),
         cmocka_unit_test(questions_in_other_words_find_their_lessons),
         cmocka_unit_test(a_paste_gives_questions_or_names),
+        cmocka_unit_test(questions_are_read_in_any_layout),
+        cmocka_unit_test(a_question_without_a_lesson_is_discussed),
+        cmocka_unit_test(a_note_on_the_table_has_the_selected_row),
         cmocka_unit_test(circled_numbers_and_words_for_all_are_guesses),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -17,9 +17,11 @@ import outage.support.Boot;
  */
 public final class OrderServer extends HttpServlet {
     private final transient StringRedisTemplate redis;
+    private final String order;
 
-    private OrderServer(StringRedisTemplate redis) {
+    private OrderServer(StringRedisTemplate redis, int orderBytes) {
         this.redis = redis;
+        this.order = "x".repeat(orderBytes);
     }
 
     /** Takes Spring properties as NAME=VALUE. */
@@ -35,7 +37,8 @@ public final class OrderServer extends HttpServlet {
         tomcat.setBaseDir("tomcat-" + address);
         tomcat.setPort(environment.getRequiredProperty("server.port", Integer.class));
         tomcat.getConnector().setProperty("address", address);
-        var orders = new OrderServer(context.getBean(StringRedisTemplate.class));
+        var orders = new OrderServer(context.getBean(StringRedisTemplate.class),
+            environment.getRequiredProperty("order.bytes", Integer.class));
         Tomcat.addServlet(tomcat.addContext("", null), "orders", orders).addMapping("/*");
         tomcat.start();
         tomcat.getServer().await();
@@ -46,7 +49,7 @@ public final class OrderServer extends HttpServlet {
         // Like Spring Boot's liveness and readiness probes, these paths do not depend on Redis.
         if (request.getRequestURI().startsWith("/actuator/health/")) return;
         try {
-            redis.opsForValue().set(request.getRequestURI(), "1");
+            redis.opsForValue().set(request.getRequestURI(), order);
         } catch (DataAccessException failed) {
             response.setStatus(HttpServletResponse.SC_INTERNAL_SERVER_ERROR);
         }

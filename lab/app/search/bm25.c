@@ -1,0 +1,125 @@
+/* Keeps the postings in one array, sorted by token. See bm25.h. */
+#include "lab/app/search/bm25.h"
+
+#include <assert.h>
+#include <math.h>
+
+#include "lab/base/files/alloc.h"
+
+#define SATURATION    1.3 /* BM25's k1. */
+#define LENGTH_EFFECT 0.6 /* BM25's b. */
+
+struct insertion {
+    struct bm25_index *index;
+    uint32_t document;
+    float weight;
+};
+
+static void append_posting(void *user, struct token token)
+{
+    const struct insertion *insertion = user;
+    struct bm25_index *index = insertion->index;
+    if (index->count == index->capacity) {
+        index->capacity = 2 * index->capacity + 1024;
+        index->postings = xrealloc(index->postings, index->capacity * sizeof *index->postings);
+    }
+    index->postings[index->count++] =
+        (struct bm25_posting){token.hash, insertion->document, insertion->weight};
+    index->lengths[insertion->document] += insertion->weight;
+}
+
+void bm25_add_text(struct bm25_index *index, uint32_t document, const char *text, float weight)
+{
+    assert(document < BM25_DOCUMENTS);
+    if (text)
+        tokens_visit(text, strlen(text), append_posting,
+                     &(struct insertion){index, document, weight});
+}
+
+/* The frequency breaks ties, so that the sums do not depend on the C library's sort. */
+static int compare_postings(const void *left, const void *right)
+{
+    const struct bm25_posting *a = left, *b = right;
+    if (a->token != b->token)
+        return a->token < b->token ? -1 : 1;
+    if (a->document != b->document)
+        return a->document < b->document ? -1 : 1;
+    return (a->frequency > b->frequency) - (a->frequency < b->frequency);
+}
+
+void bm25_finish(struct bm25_index *index)
+{
+    struct bm25_posting *postings = index->postings;
+    size_t last = 0;
+    float total_length = 0;
+    if (!index->count)
+        return;
+    qsort(postings, index->count, sizeof *postings, compare_postings);
+    for (size_t i = 1; i < index->count; i++) {
+        if (postings[i].token == postings[last].token &&
+            postings[i].document == postings[last].document)
+            postings[last].frequency += postings[i].frequency;
+        else
+            postings[++last] = postings[i];
+    }
+    index->count = index->capacity = last + 1;
+    index->postings = xrealloc(postings, index->count * sizeof *postings);
+    for (size_t i = 0; i < BM25_DOCUMENTS; i++) {
+        index->document_count += index->lengths[i] > 0;
+        total_length += index->lengths[i];
+    }
+    index->average_length = total_length / (float)index->document_count;
+}
+
+void bm25_release(struct bm25_index *index)
+{
+    free(index->postings);
+    *index = (struct bm25_index){0};
+}
+
+/* Returns the number of documents that have the token, whose postings start at `first`. */
+static size_t find_postings(const struct bm25_index *index, uint32_t token, size_t *first)
+{
+    size_t low = 0, high = index->count;
+    while (low < high) {
+        size_t middle = low + (high - low) / 2;
+        if (index->postings[middle].token < token)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    while (high < index->count && index->postings[high].token == token)
+        high++;
+    *first = low;
+    return high - low;
+}
+
+double bm25_get_rarity(const struct bm25_index *index, uint32_t token)
+{
+    size_t first;
+    double count = (double)find_postings(index, token, &first);
+    return log(1 + (index->document_count - count + 0.5) / (count + 0.5));
+}
+
+void bm25_score(const struct bm25_index *index, const struct bm25_index *vocabulary,
+                const struct token_set *query, struct bm25_match matches[BM25_DOCUMENTS])
+{
+    double total_worth = 0;
+    memset(matches, 0, BM25_DOCUMENTS * sizeof *matches);
+    for (const struct token *token = query->items; token < query->items + query->count; token++) {
+        size_t first, count = find_postings(index, token->hash, &first);
+        double worth = token->weight * bm25_get_rarity(index, token->hash);
+        if (count || find_postings(vocabulary, token->hash, &(size_t){0}))
+            total_worth += worth;
+        for (size_t i = first; i < first + count; i++) {
+            const struct bm25_posting *posting = &index->postings[i];
+            double relative_length = index->lengths[posting->document] / index->average_length;
+            double damping = SATURATION * (1 - LENGTH_EFFECT + LENGTH_EFFECT * relative_length);
+            matches[posting->document].score +=
+                worth * posting->frequency * (SATURATION + 1) / (posting->frequency + damping);
+            matches[posting->document].coverage += worth;
+        }
+    }
+    for (size_t i = 0; i < BM25_DOCUMENTS && total_worth > 0; i++)
+        matches[i].coverage /= total_worth;
+}

@@ -1,0 +1,39 @@
+/* An inverted index that scores documents with Okapi BM25: a word counts for more the fewer
+ * documents have it, and for less the longer its document is. */
+#ifndef LAB_APP_SEARCH_BM25_H
+#define LAB_APP_SEARCH_BM25_H
+
+#include "lab/app/search/tokens.h"
+
+#define BM25_DOCUMENTS 256
+
+struct bm25_index {
+    struct bm25_posting {
+        uint32_t token, document;
+        float frequency;
+    } * postings;
+    size_t count, capacity;
+    float lengths[BM25_DOCUMENTS];
+    uint32_t document_count;
+    float average_length;
+};
+
+struct bm25_match {
+    double score;
+    double coverage; /* The share of the query that the document has, weighted by rarity. */
+};
+
+/* Each token of the text counts `weight` times. The text may be NULL. */
+void bm25_add_text(struct bm25_index *index, uint32_t document, const char *text, float weight);
+/* Call it once, after the last text and before the first query. */
+void bm25_finish(struct bm25_index *index);
+void bm25_release(struct bm25_index *index);
+
+/* Returns the inverse document frequency. */
+double bm25_get_rarity(const struct bm25_index *index, uint32_t token);
+/* Every question has words that the lab never uses, so only those that `vocabulary` has count for
+ * the coverage. */
+void bm25_score(const struct bm25_index *index, const struct bm25_index *vocabulary,
+                const struct token_set *query, struct bm25_match matches[BM25_DOCUMENTS]);
+
+#endif

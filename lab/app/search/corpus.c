@@ -1,0 +1,173 @@
+/* Lists the searchable texts. See corpus.h. */
+#include "lab/app/search/corpus.h"
+
+#include <string.h>
+
+#include "lab/course/lesson/annotations.h"
+
+#define WEIGHT_TITLE         3.0f
+#define WEIGHT_KEYWORD       2.0f
+#define WEIGHT_PROSE         1.0f
+#define WEIGHT_RELATED_TOPIC 0.7f
+
+static const struct {
+    const char *names, *lessons;
+} topic_synonyms[] = {
+#define TOPIC(names, lessons, ...) {names, lessons},
+#define SHOWN                      TOPIC
+#define MISSING(...)
+#include "lab/app/search/topics.def"
+#undef TOPIC
+#undef SHOWN
+#undef MISSING
+};
+
+static const struct {
+    const char *lesson;
+    struct words words;
+} vocabularies[] = {
+#define VOCABULARY(lesson, en, ko) {lesson, {{en, ko}}},
+#include "lab/app/search/vocabulary.def"
+#undef VOCABULARY
+};
+
+static void visit_label(const struct corpus_visitor *visitor, const char *text, float weight)
+{
+    if (text)
+        visitor->visit(visitor->user, text, weight, false);
+}
+
+static void visit_sentences(const struct corpus_visitor *visitor, const char *text, float weight)
+{
+    if (text)
+        visitor->visit(visitor->user, text, weight, true);
+}
+
+static const char *skip_lesson_number(const struct lesson *lesson)
+{
+    return lesson->id + strspn(lesson->id, "0123456789-");
+}
+
+static void visit_topic_synonyms(const struct corpus_visitor *visitor, const struct lesson *lesson)
+{
+    for (size_t i = 0; i < sizeof topic_synonyms / sizeof *topic_synonyms; i++) {
+        const char *list = topic_synonyms[i].lessons;
+        float weight = WEIGHT_KEYWORD;
+        for (char id[sizeof lesson->id]; text_list_next(&list, id, sizeof id);) {
+            if (strcmp(id, skip_lesson_number(lesson)) == 0)
+                visit_label(visitor, topic_synonyms[i].names, weight);
+            weight = WEIGHT_RELATED_TOPIC;
+        }
+    }
+}
+
+void corpus_visit_lesson_keywords(const struct corpus_visitor *visitor, const struct lesson *lesson)
+{
+    const struct lesson_text *text = &lesson->text[visitor->language];
+    const struct annotation *term;
+    visit_label(visitor, text->title, WEIGHT_TITLE);
+    visit_label(visitor, text->asks, WEIGHT_PROSE);
+    visit_label(visitor, text->front[FRONT_TEASER].words, WEIGHT_PROSE);
+    for (uint32_t i = 0; (term = lesson_annotation(text, ANNOTATION_TERM, STEP_WORK, 0, i)); i++)
+        visit_label(visitor, term->text, WEIGHT_KEYWORD);
+    for (size_t i = 0; i < sizeof vocabularies / sizeof *vocabularies; i++)
+        if (strcmp(vocabularies[i].lesson, skip_lesson_number(lesson)) == 0)
+            visit_label(visitor, vocabularies[i].words.in[visitor->language], WEIGHT_KEYWORD);
+    /* A topic has its names of both languages in one list. */
+    if (visitor->language == LANGUAGE_EN)
+        visit_topic_synonyms(visitor, lesson);
+}
+
+void corpus_visit_lesson_prose(const struct corpus_visitor *visitor, const struct lesson *lesson)
+{
+    const struct lesson_text *text = &lesson->text[visitor->language];
+    for (uint32_t i = 0; i < text->annotation_count; i++) {
+        visit_label(visitor, text->annotations[i].text, WEIGHT_PROSE);
+        visit_label(visitor, text->annotations[i].detail, WEIGHT_PROSE);
+    }
+    for (uint32_t i = 0; i < text->question_count; i++)
+        visit_label(visitor, text->questions[i].words, WEIGHT_PROSE);
+    for (unsigned step = 0; step < STEP_COUNT; step++)
+        for (uint32_t i = 0; i < text->block_count[step]; i++) {
+            const struct block *block = &text->blocks[step][i];
+            bool is_prose = block->kind == BLOCK_PARAGRAPH || block->kind == BLOCK_ITEM;
+            if (is_prose && (step == STEP_EXPLAIN || step == STEP_WORK))
+                visit_sentences(visitor, block->words, WEIGHT_PROSE);
+            else if (is_prose || block->kind == BLOCK_CODE || block->kind == BLOCK_HINT)
+                visit_label(visitor, block->words, WEIGHT_PROSE);
+        }
+}
+
+void corpus_visit_answer(const struct corpus_visitor *visitor, const struct tradeoffs *table)
+{
+    enum language language = visitor->language;
+    visit_label(visitor, table->question.in[language], WEIGHT_TITLE);
+    /* Which of several recommendations holds is known only after the runs. */
+    for (int i = 0; i < table->recommendation_count; i++)
+        visitor->visit(visitor->user, table->recommendations[i].text.in[language],
+                       WEIGHT_KEYWORD / (float)table->recommendation_count,
+                       table->recommendation_count == 1);
+    for (int i = 0; i < table->sentence_count; i++)
+        visitor->visit(visitor->user, table->answer[i].text.in[language], WEIGHT_KEYWORD,
+                       !table->answer[i].condition_count);
+    visit_sentences(visitor, table->warning.in[language], WEIGHT_PROSE);
+    for (int i = 0; i < table->caveat_count; i++)
+        visit_sentences(visitor, table->caveats[i].in[language], WEIGHT_PROSE);
+    for (int i = 0; i < table->option_count; i++) {
+        visit_label(visitor, table->options[i].label.in[language], WEIGHT_KEYWORD);
+        visit_label(visitor, table->options[i].suits.in[language], WEIGHT_PROSE);
+        if (language == LANGUAGE_EN)
+            visit_label(visitor, table->options[i].settings, WEIGHT_PROSE);
+    }
+    for (int i = 0; i < table->column_count; i++)
+        visit_label(visitor, table->columns[i].measure.label.in[language], WEIGHT_KEYWORD);
+}
+
+static void visit_setting(const struct corpus_visitor *visitor,
+                          const struct experiment_control *control, uint32_t values)
+{
+    visit_label(visitor, control->label.in[visitor->language], WEIGHT_PROSE);
+    for (int i = 0; i < control->value_count; i++)
+        if (bitset_contains(values, i))
+            visit_label(visitor, control->values[i].label.in[visitor->language], WEIGHT_PROSE);
+}
+
+void corpus_visit_experiment_keywords(const struct corpus_visitor *visitor,
+                                      const struct experiment *experiment)
+{
+    visit_label(visitor, experiment->title.in[visitor->language], WEIGHT_TITLE);
+    for (int i = 0; i < experiment->control_count; i++)
+        visit_setting(visitor, &experiment->controls[i], UINT32_MAX);
+    for (int i = 0; i < experiment->action_count; i++)
+        visit_label(visitor, experiment->actions[i].label.in[visitor->language], WEIGHT_PROSE);
+}
+
+static void visit_caption(const struct corpus_visitor *visitor, const struct experiment_text *text)
+{
+    visit_label(visitor, text->headline.in[visitor->language], WEIGHT_PROSE);
+    visit_label(visitor, text->detail.in[visitor->language], WEIGHT_PROSE);
+}
+
+void corpus_visit_experiment_prose(const struct corpus_visitor *visitor,
+                                   const struct experiment *experiment)
+{
+    for (int i = 0; i < experiment->headline_count; i++)
+        visit_caption(visitor, &experiment->headlines[i].text);
+    for (int i = 0; i < experiment->tour_count; i++)
+        for (int k = 0; k < experiment->tours[i].stop_count; k++)
+            visit_caption(visitor, &experiment->tours[i].stops[k].text);
+}
+
+void corpus_visit_scene(const struct corpus_visitor *visitor, const struct experiment *experiment,
+                        const struct experiment_scene *scene)
+{
+    visit_label(visitor, scene->button.in[visitor->language], WEIGHT_TITLE);
+    visit_setting(visitor, &experiment->controls[scene->tab], scene->values);
+    for (int i = 0; i < experiment->headline_count; i++) {
+        const struct experiment_headline *headline = &experiment->headlines[i];
+        /* A headline that does not depend on the scene's setting says nothing about the scene. */
+        if ((headline->when.tabs || headline->when.values[scene->tab]) &&
+            plan_meets_filter(experiment, &scene->plan, scene->tab, &headline->when))
+            visit_caption(visitor, &headline->text);
+    }
+}

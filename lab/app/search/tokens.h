@@ -1,0 +1,34 @@
+/*
+ * Splits English and Korean text into the tokens that search compares.
+ *
+ * An English word gives its stem, and a pair with the word before it. Korean attaches particles and
+ * endings to its words, and often omits spaces, so a word gives each pair of adjacent syllables.
+ */
+#ifndef LAB_APP_SEARCH_TOKENS_H
+#define LAB_APP_SEARCH_TOKENS_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#define TOKEN_SET_MAX 256
+
+struct token {
+    uint32_t hash;
+    float weight; /* It is below 1 for a token that says less than a whole word. */
+};
+
+struct token_set {
+    struct token items[TOKEN_SET_MAX];
+    unsigned count;
+};
+
+typedef void token_visitor(void *user, struct token token);
+
+/* Skips stop words and {placeholders}. */
+void tokens_visit(const char *text, size_t length, token_visitor *visit, void *user);
+/* Collects the distinct tokens of a text. Those beyond TOKEN_SET_MAX are ignored. */
+void tokens_collect(struct token_set *set, const char *text, size_t length);
+bool tokens_contain(const struct token_set *set, uint32_t hash);
+
+#endif

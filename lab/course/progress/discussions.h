@@ -1,0 +1,23 @@
+/* The questions of a meeting that no lesson answers, and what the group concluded about each. */
+#ifndef LAB_COURSE_PROGRESS_DISCUSSIONS_H
+#define LAB_COURSE_PROGRESS_DISCUSSIONS_H
+
+#include "lab/course/progress/conclusion.h"
+
+#define DISCUSSIONS_MAX 4
+
+struct discussions {
+    struct discussion {
+        char question[ASKED_BYTES];
+        char outcome[ASKED_BYTES]; /* It is empty until the group writes one. */
+    } items[DISCUSSIONS_MAX];
+    uint32_t count;
+};
+
+/* The next meeting has a `meeting_ms` of 0. */
+void discussions_store(struct progress *progress, uint64_t meeting_ms,
+                       const struct discussions *discussions, uint64_t now_ms);
+void discussions_load(struct progress *progress, uint64_t meeting_ms,
+                      struct discussions *discussions);
+
+#endif

@@ -1,0 +1,103 @@
+/* A question that no lesson answers: the group discusses it, and may write its conclusion down. */
+#include <string.h>
+
+#include "lab/app/clock/drive.h"
+#include "lab/app/open/open.h"
+#include "lab/app/view/page.h"
+#include "lab/app/view/text_field.h"
+#include "lab/screens/lesson/meeting/chat.h"
+#include "lab/screens/lesson/meeting/meeting.h"
+#include "lab/screens/lesson/meeting/storage.h"
+
+static const struct screen outcome_field;
+
+static struct discussion *get_shown_discussion(const struct model *model)
+{
+    return &meeting_of(model)->agenda.discussions.items[meeting_of(model)->discussed];
+}
+
+static bool has_next_discussion(const struct model *model)
+{
+    return meeting_of(model)->discussed + 1 < meeting_of(model)->agenda.discussions.count;
+}
+
+void discussion_keep_draft(struct model *model)
+{
+    struct discussion *discussion = get_shown_discussion(model);
+    if (model->asking != &outcome_field || strcmp(discussion->outcome, model->field.text) == 0)
+        return;
+    text_add(&TEXT_CLEARED(discussion->outcome), model->field.text);
+    store_discussions(model);
+}
+
+static void open_discussion(struct model *model, uint64_t index)
+{
+    drive_play(model, false);
+    meeting_of(model)->discussed = (uint32_t)index;
+    model_show_first(model, &discussion_screen);
+    model->asking = &outcome_field;
+    field_set(&model->field, get_shown_discussion(model)->outcome);
+}
+
+static void go_past_discussion(struct model *model)
+{
+    discussion_keep_draft(model);
+    model->asking = FIELD_NONE;
+    if (has_next_discussion(model))
+        open_discussion(model, meeting_of(model)->discussed + 1);
+    else
+        meeting_end_discussions(model);
+}
+
+static void leave_discussion(struct model *model)
+{
+    discussion_keep_draft(model);
+    model_home(model);
+}
+
+static void draw_discussion(const struct model *model, struct canvas *canvas)
+{
+    const struct meeting *meeting = meeting_of(model);
+    enum language language = model->language;
+    char progress[64];
+    struct text text = TEXT_CLEARED(progress);
+    text_printf(&text, "%u/%u  ", meeting->agenda.lesson_count + meeting->discussed + 1,
+                meeting->agenda.lesson_count + meeting->agenda.discussions.count);
+    meeting_add_minutes(&text, meeting_elapsed_ms(model));
+    struct rect area =
+        page_header(canvas, &(struct page_header){.title = tr(language, "Discussion", "토론"),
+                                                  .right = progress});
+    area.columns = ui_min(area.columns, PAGE_TEXT_COLUMNS);
+    area.row +=
+        1 + ui_paragraph(canvas, area, 0, STYLE_STRONG, get_shown_discussion(model)->question);
+    area.row += 1 + ui_paragraph(
+                        canvas, area, 0, STYLE_TEXT,
+                        tr(language,
+                           "No lesson covers this question. Discuss it for three minutes, "
+                           "and write down what you conclude.",
+                           "맞는 강의가 없는 질문입니다. 3분 동안 이야기하고 결론을 적어 보세요."));
+    area.rows = 1;
+    ui_slab(canvas, area, STYLE_SURFACE, true);
+    text_field_draw(canvas, area, &model->field);
+    ui_button(canvas, area.row + 3, area.column,
+              &(struct ui_button){.key = "Enter",
+                                  .label = has_next_discussion(model)
+                                               ? tr(language, "Next question", "다음 질문")
+                                               : tr(language, "Continue", "계속"),
+                                  .primary = true,
+                                  .padded = canvas->large || canvas->phone});
+}
+
+static const struct action discussion_keys[] = {
+    {"Enter", IN_HELP, {"continue", "계속"}, .call = go_past_discussion},
+    {"Esc", ON_LINE, {"leave", "나가기"}, .call = leave_discussion},
+    {0}};
+
+static const struct screen outcome_field = {.keys = discussion_keys};
+
+const struct screen discussion_screen = {.name = "discussion",
+                                         .shows = SHOWS_PHONE,
+                                         .back = TO_HOME,
+                                         .draw = draw_discussion,
+                                         .keys = discussion_keys,
+                                         .open = open_discussion};

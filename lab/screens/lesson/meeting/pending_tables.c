@@ -1,0 +1,195 @@
+/* Turns trade-off tables into a meeting's conclusions. See pending_tables.h. */
+#include "lab/screens/lesson/meeting/pending_tables.h"
+
+#include "lab/app/explore/tradeoffs/view.h"
+#include "lab/app/input/update.h"
+#include "lab/app/open/open.h"
+#include "lab/base/files/alloc.h"
+#include "lab/screens/lesson/meeting/storage.h"
+
+struct pending_tables {
+    struct pending_table {
+        bool is_queued;
+        struct saved_attempt attempt;
+        int question;
+        int64_t field_values[SCRIPT_FIELDS_MAX];
+    } topics[MEETING_LESSONS];
+    struct model *worker; /* It is NULL while no table is being computed. */
+    uint32_t position;    /* The topic that the worker has open. */
+};
+
+static struct pending_tables *get_pending_tables(const struct model *model)
+{
+    static const struct state_type type = {sizeof(struct pending_tables)};
+    return model_state(model, &type);
+}
+
+static void append_conclusion_cell(struct text *to, const char *prose)
+{
+    recap_append_prose(to, prose);
+    text_add_char(to, '\n');
+}
+
+static void append_conclusion_cells(struct text *to, const struct tradeoffs_report *report)
+{
+    const struct tradeoffs *table = report->table;
+    enum language language = report->language;
+    append_conclusion_cell(to, tradeoffs_get_option_heading(table, language));
+    for (int column = 0; column < table->column_count; column++)
+        append_conclusion_cell(to, table->columns[column].measure.label.in[language]);
+    append_conclusion_cell(to, tradeoffs_get_suits_heading(table, language));
+    for (int row = 0; row < table->option_count; row++) {
+        append_conclusion_cell(to, table->options[row].label.in[language]);
+        for (int column = 0; column < table->column_count; column++) {
+            const struct tradeoffs_figure *figure = &report->figures[row][column];
+            char cell[EXPLORE_TEXT_BYTES];
+            struct text text = TEXT_CLEARED(cell);
+            tradeoffs_append_marked_figure(&text, figure);
+            if (figure->note)
+                text_printf(&text, " (%s)", figure->note);
+            append_conclusion_cell(to, cell);
+        }
+        append_conclusion_cell(to, table->options[row].suits.in[language]);
+    }
+}
+
+/* A table in which a run has failed gives no conclusion. */
+static void describe_conclusion(struct conclusion *to, const struct explore *explore,
+                                enum language language)
+{
+    struct tradeoffs_report report;
+    tradeoffs_make_report(&report, explore, language);
+    memset(to, 0, sizeof *to);
+    if (report.error.id)
+        return;
+    struct text conditions = TEXT(to->parts[CONCLUSION_CONDITIONS]);
+    recap_append_prose(&TEXT(to->parts[CONCLUSION_QUESTION]), report.table->question.in[language]);
+    struct text answer = TEXT(to->parts[CONCLUSION_ANSWER]);
+    recap_append_prose(&answer, report.answer);
+    if (report.table->warning.in[language]) {
+        text_printf(&answer, " %s ", tradeoffs_get_warning_label(language));
+        recap_append_prose(&answer, report.table->warning.in[language]);
+    }
+    recap_append_prose(&conditions, report.conditions);
+    text_printf(&conditions, " (%s)", tradeoffs_get_legend(language));
+    append_conclusion_cells(&TEXT(to->parts[CONCLUSION_CELLS]), &report);
+    to->column_count = report.table->column_count + 2;
+}
+
+/* The group may type other numbers, and the summary keeps the last ones. */
+static void record_conclusion(struct model *model, uint32_t position,
+                              const struct saved_attempt *attempt, const struct explore *explore)
+{
+    bool is_changed = false;
+    for (enum language language = 0; language < LANGUAGES; language++) {
+        struct conclusion *kept = &meeting_of(model)->records[position].conclusions[language],
+                          shown;
+        describe_conclusion(&shown, explore, language);
+        if (shown.column_count && memcmp(&shown, kept, sizeof shown) != 0) {
+            *kept = shown;
+            is_changed = true;
+        }
+    }
+    if (is_changed)
+        store_conclusions(model, position, attempt);
+}
+
+static void release_worker(struct pending_tables *pending)
+{
+    if (pending->worker)
+        model_release(pending->worker);
+    free(pending->worker);
+    pending->worker = NULL;
+}
+
+static void dequeue_table(struct pending_tables *pending, uint32_t position)
+{
+    pending->topics[position].is_queued = false;
+    if (pending->position == position)
+        release_worker(pending);
+}
+
+void pending_tables_record_shown(struct model *model)
+{
+    uint32_t position = meeting_of(model)->at;
+    dequeue_table(get_pending_tables(model), position);
+    record_conclusion(model, position, &flow_of(model)->attempt, explore_get_state(model));
+}
+
+void pending_tables_add_shown(struct model *model)
+{
+    const struct explore *explore = explore_get_state(model);
+    struct pending_tables *pending = get_pending_tables(model);
+    struct pending_table *table = &pending->topics[meeting_of(model)->at];
+    dequeue_table(pending, meeting_of(model)->at);
+    *table = (struct pending_table){
+        .is_queued = true, flow_of(model)->attempt, explore->tradeoffs.question};
+    for (int i = 0; i < explore->experiment->fields.count; i++)
+        table->field_values[i] = explore->experiment->fields.items[i].value;
+}
+
+static uint32_t find_queued_topic(const struct pending_tables *pending)
+{
+    uint32_t position = 0;
+    while (position < MEETING_LESSONS && !pending->topics[position].is_queued)
+        position++;
+    return position;
+}
+
+bool pending_tables_exist(const struct model *model)
+{
+    return find_queued_topic(get_pending_tables(model)) < MEETING_LESSONS;
+}
+
+/* Returns false if the lesson's experiment can no longer be read. */
+static bool start_worker(struct model *model, struct pending_tables *pending)
+{
+    static const struct explore_host host = {0};
+    pending->position = find_queued_topic(pending);
+    const struct pending_table *table = &pending->topics[pending->position];
+    const struct lesson *lesson = meeting_lesson(model, table->attempt.lesson);
+    struct experiment *experiment =
+        lesson ? tradeoffs_open_lesson_experiment(lesson, model->language) : NULL;
+    if (!experiment || table->question >= questions_count(experiment)) {
+        experiment_free(experiment);
+        return false;
+    }
+    struct model *worker = pending->worker = xmalloc(sizeof *worker);
+    model_init(worker, model->screens, model->language);
+    worker->slices = true;
+    explore_open(worker, experiment, &(struct explore_options){.host = &host});
+    model_show(worker, screen_named(worker, "experiment"));
+    tradeoffs_open_question(worker, table->question);
+    struct script_fields fields = explore_get_state(worker)->experiment->fields;
+    for (int i = 0; i < fields.count; i++)
+        fields.items[i].value = table->field_values[i];
+    return tradeoffs_apply_fields(worker, &fields);
+}
+
+bool pending_tables_work(struct model *model)
+{
+    struct pending_tables *pending = get_pending_tables(model);
+    if (!pending_tables_exist(model))
+        return false;
+    if (pending->worker || start_worker(model, pending)) {
+        const struct explore *explore = explore_get_state(pending->worker);
+        if (update_work(pending->worker) && explore_is_computing(explore))
+            return true;
+        record_conclusion(model, pending->position, &pending->topics[pending->position].attempt,
+                          explore);
+    }
+    dequeue_table(pending, pending->position);
+    model->redraw = true;
+    void (*step)(struct model *) = meeting_of(model)->after_tables;
+    if (step && !pending_tables_exist(model)) {
+        meeting_of(model)->after_tables = NULL;
+        step(model);
+    }
+    return pending_tables_exist(model);
+}
+
+void pending_tables_drop(struct model *model)
+{
+    release_worker(get_pending_tables(model));
+    *get_pending_tables(model) = (struct pending_tables){0};
+}
