@@ -130,7 +130,6 @@ const struct preset server_presets[] = {
     ROW(STOMP, DEFLATE_COST, 65 * US_NS),
     /* Spring opens a plain subscription, which ignores the Sentinels' events
      * (StandaloneConnectionProvider.getConnection). */
-    {SERVER_LETTUCE + LETTUCE_CLIENT, 1, SERVER_FOLLOW_FAILOVER, 0},
     {0, 0, 0, 0},
 };
 

@@ -41,7 +41,10 @@ static bool append_plan_address(struct text *to, const struct explore *explore,
     if (!experiment->is_built_in)
         return false;
     text_printf(to, "explore=%s", experiment->name);
-    questions_append_arguments(to, experiment, ',');
+    /* A table's link without a question opens the default one, as it has in every release. */
+    bool is_default = questions_find_selected(experiment) == questions_find_default(experiment);
+    if (!tradeoffs_is_open(explore) || !is_default || experiment->fields.count)
+        questions_append_arguments(to, experiment, ',');
     if (tradeoffs_is_open(explore)) {
         text_add(to, "&step=" TRADEOFFS_STEP);
         return true;

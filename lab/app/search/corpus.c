@@ -31,6 +31,15 @@ static const struct {
 #undef VOCABULARY
 };
 
+static const struct {
+    const char *experiment, *question;
+    struct words words;
+} answer_vocabularies[] = {
+#define ANSWER_VOCABULARY(experiment, question, en, ko) {experiment, question, {{en, ko}}},
+#include "lab/app/search/answer_vocabulary.def"
+#undef ANSWER_VOCABULARY
+};
+
 static void visit_label(const struct corpus_visitor *visitor, const char *text, float weight)
 {
     if (text)
@@ -121,6 +130,15 @@ void corpus_visit_answer(const struct corpus_visitor *visitor, const struct trad
     }
     for (int i = 0; i < table->column_count; i++)
         visit_label(visitor, table->columns[i].measure.label.in[language], WEIGHT_KEYWORD);
+}
+
+void corpus_visit_answer_vocabulary(const struct corpus_visitor *visitor,
+                                    const struct experiment *experiment, int question)
+{
+    for (size_t i = 0; i < sizeof answer_vocabularies / sizeof *answer_vocabularies; i++)
+        if (strcmp(answer_vocabularies[i].experiment, experiment->name) == 0 &&
+            strcmp(answer_vocabularies[i].question, questions_get_name(experiment, question)) == 0)
+            visit_label(visitor, answer_vocabularies[i].words.in[visitor->language], WEIGHT_TITLE);
 }
 
 static void visit_setting(const struct corpus_visitor *visitor,

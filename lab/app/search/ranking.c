@@ -90,9 +90,12 @@ static void index_experiments(struct search_indexes *indexes,
         /* The captions of a shared experiment would blur what tells its lessons apart. */
         if (__builtin_popcountll(lessons) <= 1)
             corpus_visit_experiment_prose(INTO(language, &indexes->prose, subject), experiment);
-        for (int k = 0; k < questions_count(experiment); k++)
-            corpus_visit_answer(INTO(language, &indexes->answers, answer++),
+        for (int k = 0; k < questions_count(experiment); k++, answer++) {
+            corpus_visit_answer(INTO(language, &indexes->answers, answer),
                                 questions_get_table(experiment, k));
+            corpus_visit_answer_vocabulary(INTO(language, &indexes->answers, answer), experiment,
+                                           k);
+        }
         corpus_visit_experiment_keywords(INTO(language, &indexes->scenes, scene++), experiment);
         for (int k = 0; k < experiment->scene_count; k++)
             corpus_visit_scene(INTO(language, &indexes->scenes, scene++), experiment,

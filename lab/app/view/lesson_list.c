@@ -134,7 +134,11 @@ static void add_item(struct layout *layout, struct item item, bool selected)
         !before || before->chapter != item.chapter || strcmp(before->topic, item.topic) != 0;
     item.lessons_before = layout->lessons;
     layout->lessons += !item.empty;
-    if (!item.empty && (layout->form == LIST_PHONE || (layout->form == LIST_NARROW && selected)))
+    /* A phone leaves out the hooks of the experiments, so that they fit above the first lesson. */
+    bool shows_hook = layout->form == LIST_PHONE
+                          ? selected || !item.is_experiment
+                          : layout->form == LIST_NARROW && selected && !item.is_experiment;
+    if (!item.empty && shows_hook)
         item.hook_rows = ui_min(3, ui_paragraph_rows(hook_columns(layout), item.hook));
     if (selected)
         layout->selected = layout->count;
@@ -161,6 +165,10 @@ static void add_experiments(struct layout *layout, const struct model *model, ui
         item.hook = questions_count(experiment)
                         ? questions_get_table(experiment, 0)->question.in[language]
                         : "";
+        /* A narrow row has room for only one of the two, and the card shows the title. */
+        if (layout->form == LIST_NARROW && item.hook[0]) {
+            item.title = item.hook;
+        }
         add_item(layout, item, selected == HOME_FIRST_EXPERIMENT + i);
     }
     item.mark = UI_LINE("?");

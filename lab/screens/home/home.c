@@ -16,6 +16,7 @@ enum {
     TEASER_COLUMNS = 40,
     EXPERIMENT_TEXT_COLUMNS = 29,
     MAX_TEASER_ROWS = 8,
+    MOTTO_ROWS = 24, /* A shorter screen needs that row for the list. */
     TALL_ROWS = 50,
     TALL_PICTURE_ROWS = 10
 };
@@ -310,7 +311,7 @@ void view_home(const struct model *model, struct canvas *canvas)
                      home->trouble[0] ? home->trouble : model_say(model, WORD_NO_LESSONS));
         return;
     }
-    if (!canvas->large && (!canvas->phone || canvas->rows >= SHORT_PHONE_ROWS))
+    if (!canvas->large && canvas->rows >= (canvas->phone ? SHORT_PHONE_ROWS : MOTTO_ROWS))
         area.row +=
             canvas->phone +
             ui_paragraph(canvas, body, 0, STYLE_MUTED,
@@ -330,7 +331,8 @@ void view_home(const struct model *model, struct canvas *canvas)
     int top = canvas->phone ? draw_phone_card(model, canvas, &card, area)
               : tall        ? draw_tall_card(model, canvas, &card, area)
                             : draw_wide_card(model, canvas, &card, area);
-    draw_list(model, canvas, top + !canvas->phone, body.row + body.rows - !canvas->phone);
+    draw_list(model, canvas, top + (!canvas->phone && canvas->rows > MOTTO_ROWS),
+              body.row + body.rows - !canvas->phone);
 }
 
 void view_language(const struct model *model, struct canvas *canvas)

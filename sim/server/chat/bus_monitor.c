@@ -62,10 +62,18 @@ static void heartbeats(struct world *world, uint32_t id)
 
 /* --- Sentinel --------------------------------------------------------------------------------- */
 
+/* Spring opens a plain subscription with Lettuce, which stays on the master that it found first. */
+static bool follows_failover(const struct world *world, uint32_t id)
+{
+    if (parameter_is_written(world, id, SERVER_FOLLOW_FAILOVER))
+        return parameter_get(world, id, SERVER_FOLLOW_FAILOVER) != 0;
+    return parameter_get(world, id, SERVER_LETTUCE + LETTUCE_CLIENT) == 0;
+}
+
 static const char *sentinel_names(const struct world *world, uint32_t id)
 {
     const char *names = bus_via(world, subscription_names(world, id));
-    if (parameter_get(world, id, SERVER_FOLLOW_FAILOVER) == 0)
+    if (!follows_failover(world, id))
         return "";
     return names[0] != 0 ? names : bus_via(world, bus_names(world, id));
 }

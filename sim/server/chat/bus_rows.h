@@ -29,9 +29,9 @@
     KEEPALIVE_TIMING_ROWS(SERVER_SO_KEEPALIVE), \
     [SERVER_FOLLOW_FAILOVER] = {"follow_failover", UNIT_BOOLEAN, 0, 1, "yes", NULL, true, \
         "With Sentinels as the bus, reconnects on +switch-master. With no, the server looks up " \
-        "the master only after a connection fails. redis_client=lettuce sets it to no", \
+        "the master only after a connection fails. With redis_client=lettuce, the default is no", \
         "버스가 Sentinel이면 +switch-master를 받았을 때 재접속합니다. no이면 커넥션이 끊긴 " \
-        "뒤에만 마스터를 다시 조회합니다. redis_client=lettuce는 이 값을 no로 설정합니다"}, \
+        "뒤에만 마스터를 다시 조회합니다. redis_client=lettuce이면 기본값은 no입니다"}, \
     [SERVER_DELIVERY_TIMEOUT] = {"delivery.timeout.ms", UNIT_MS, 1, INT32_MAX, "120000", NULL, \
         true, "How long the Kafka producer buffers and retries a message", \
         "Kafka 프로듀서가 메시지를 버퍼에 보관하며 재시도하는 시간"}, \

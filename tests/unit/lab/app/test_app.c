@@ -60,11 +60,11 @@ static void a_word_is_looked_up_in_tables_errors_and_lessons(void **state)
     assert_shows(lab, "Default: no");
     type(lab, "x");
     press(lab, KEY_CODE_HOME);
-    for (int i = 0; i < 10 && !shows(lab, "▌ lesson      Redis RDB snapshots"); i++)
+    for (int i = 0; i < 10 && !shows(lab, "▌ lesson      Redis AOF and fsync"); i++)
         press(lab, KEY_CODE_DOWN);
-    assert_shows(lab, "▌ lesson      Redis RDB snapshots");
+    assert_shows(lab, "▌ lesson      Redis AOF and fsync");
     press(lab, KEY_CODE_ENTER);
-    assert_int_equal(flow_of(&lab->model)->lesson->number, 2);
+    assert_int_equal(flow_of(&lab->model)->lesson->number, 3);
     close_lab(lab);
 }
 

@@ -114,8 +114,8 @@ static void help_finds_what_lessons_speak_of(void **unused)
     assert_non_null(strstr(output, "outage 05-referees"));
     assert_int_equal(sh("$O help 복제 --lang en"), 0);
     assert_non_null(strstr(output, "outage 04-copy"));
-    assert_int_equal(sh("$O help split brian --lang en 2>&1"), 2);
-    assert_non_null(strstr(output, "there is no help on `split brian`"));
+    assert_int_equal(sh("$O help splat brian --lang en 2>&1"), 2);
+    assert_non_null(strstr(output, "there is no help on `splat brian`"));
 }
 
 static void a_missing_word_gets_a_whole_example(void **unused)

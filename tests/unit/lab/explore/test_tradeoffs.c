@@ -160,7 +160,7 @@ static void a_link_and_home_open_the_table(void **state)
     struct lab *lab = page_open(LANGUAGE_EN, 80, 24);
     char address[LINE_BYTES] = "";
     (void)state;
-    type(lab, "kkk]");
+    type(lab, "kkkk]");
     assert_true(location_address_add(&TEXT(address), &lab->model));
     assert_string_equal(address, "#explore=keep-alive,question=reuse&step=tradeoffs");
     press(lab, KEY_CODE_ESCAPE);

@@ -55,6 +55,12 @@ static void tab_keeps_the_selection_and_the_choice_is_stored(void **state)
     place_remove(&place);
 }
 
+static bool is_on_experiments(struct lab *lab)
+{
+    return home_get_selected_experiment(&lab->model) ||
+           home_of(&lab->model)->cursor == HOME_ALL_QUESTIONS;
+}
+
 static void the_arrows_visit_every_row_and_skip_an_empty_chapter(void **state)
 {
     (void)state;
@@ -65,7 +71,7 @@ static void the_arrows_visit_every_row_and_skip_an_empty_chapter(void **state)
     struct lab *lab = open_lab(LANGUAGE_EN);
     press(lab, KEY_CODE_TAB);
     press(lab, KEY_CODE_HOME);
-    while (home_get_selected_experiment(&lab->model))
+    while (is_on_experiments(lab))
         press(lab, KEY_CODE_DOWN);
     for (int i = 0; i < COUNT; i++, press(lab, KEY_CODE_DOWN))
         assert_string_equal(selected(lab), ids[i]);
@@ -76,11 +82,11 @@ static void the_arrows_visit_every_row_and_skip_an_empty_chapter(void **state)
     home_of(&lab->model)->half_done = true;
     do
         press(lab, KEY_CODE_UP);
-    while (home_get_selected_experiment(&lab->model));
+    while (is_on_experiments(lab));
     assert_int_equal(home_of(&lab->model)->cursor, HOME_MEETING);
     do
         press(lab, KEY_CODE_DOWN);
-    while (home_get_selected_experiment(&lab->model));
+    while (is_on_experiments(lab));
     assert_string_equal(selected(lab), ids[0]);
     press(lab, KEY_CODE_END);
     assert_string_equal(selected(lab), "30-news-feed");
@@ -126,18 +132,18 @@ static void a_meeting_is_planned_by_choosing_a_chapter(void **state)
     struct lab *lab = start_with_progress(&place, LANGUAGE_EN);
     type(lab, "gpj");
     press(lab, KEY_CODE_ESCAPE);
-    assert_plan(lab, "01-plug 02-save-point 03-log");
+    assert_plan(lab, "01-plug 02-save-point 03-log 04-copy");
     meeting_of(&lab->model)->played[lesson_numbered(lab, 1)] = true;
     type(lab, "pjjj");
     press(lab, KEY_CODE_ENTER);
     assert_shows(lab, "This chapter has no lesson yet.");
     type(lab, "k");
     press(lab, KEY_CODE_ENTER);
-    assert_plan(lab, "04-copy 03-log 05-referees");
+    assert_plan(lab, "04-copy 03-log 05-referees 01-plug");
     kill_lab(lab);
     lab = start_with_progress(&place, LANGUAGE_EN);
     type(lab, "g");
-    assert_plan(lab, "04-copy 03-log 05-referees");
+    assert_plan(lab, "04-copy 03-log 05-referees 01-plug");
     page_click_on(lab, "plan by chapter");
     page_click_on(lab, "Consistent hashing");
     assert_plan(lab, "06-slots");

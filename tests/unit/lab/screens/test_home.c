@@ -115,7 +115,9 @@ static void progress_has_marks_words_and_its_own_button(void **state)
     assert_shows(lab, "✓ 1 done   ● 1 started   ! 1 review due");
     assert_shows(lab, "Enter  Play it again");
     page_resize(lab, 80, 24);
+    home->cursor = 2;
     assert_shows(lab, "step 4 of 6");
+    home->cursor = 0;
     assert_shows(lab, "review due");
     type(lab, "jj");
     assert_shows(lab, "Enter  Continue");

@@ -3,6 +3,7 @@
 
 #include "lab/app/explore/explore.h"
 #include "lab/app/open/home_experiments.h"
+#include "lab/course/experiment/tradeoffs.h"
 #include "lab/screens/home/preview.h"
 #include "tests/unit/fixtures/shell.h"
 
@@ -11,9 +12,10 @@
 static const char *const names[EXPERIMENTS] = {"persistence", "replication", "keep-alive",
                                                "websocket", "spof"};
 
-static const char *get_title(struct lab *lab, int index)
+static const char *get_question(struct lab *lab, int index)
 {
-    return home_get_experiments(&lab->model)->items[index]->title.in[lab->model.language];
+    const struct experiment *experiment = home_get_experiments(&lab->model)->items[index];
+    return questions_get_table(experiment, 0)->question.in[lab->model.language];
 }
 
 static const struct explore *get_preview(struct lab *lab)
@@ -105,6 +107,8 @@ static void each_experiment_runs_in_the_card_at_every_size(void **state)
             type(lab, "L");
         }
         press(lab, KEY_CODE_UP);
+        if (i == EXPERIMENTS)
+            press(lab, KEY_CODE_UP); /* "All questions" has no picture. */
     }
     type(lab, " ");
     assert_false(update_wants_frames(&lab->model));
@@ -122,7 +126,7 @@ static void the_experiments_and_the_first_lesson_need_no_scrolling(void **state)
         assert_int_equal(home_get_experiments(&lab->model)->count, EXPERIMENTS);
         int end = page_find(lab, first->text[lab->model.language].title).row;
         for (int k = 0; k < EXPERIMENTS; k++)
-            assert_int_equal(page_find(lab, get_title(lab, k)).row, end - 1 - EXPERIMENTS + k);
+            assert_int_equal(page_find(lab, get_question(lab, k)).row, end - 2 - EXPERIMENTS + k);
         close_lab(lab);
     }
 }
@@ -141,6 +145,7 @@ static void keys_select_and_open_each_experiment_in_both_views(void **state)
             press(lab, KEY_CODE_ESCAPE);
             press(lab, KEY_CODE_DOWN);
         }
+        press(lab, KEY_CODE_DOWN);
         assert_int_equal(home_of(&lab->model)->cursor, lesson_numbered(lab, view ? 12 : 1));
         type(lab, "b");
     }
@@ -176,7 +181,7 @@ static void an_unfinished_meeting_is_above_the_experiments(void **state)
     press(lab, KEY_CODE_DOWN);
     assert_int_equal(home->cursor, HOME_FIRST_EXPERIMENT);
     press(lab, KEY_CODE_PAGE_DOWN);
-    assert_int_equal(home->cursor, 10 - EXPERIMENTS);
+    assert_int_equal(home->cursor, 9 - EXPERIMENTS);
     press(lab, KEY_CODE_END);
     assert_int_equal(home->cursor, home->lesson_count - 1);
     close_lab(lab);
@@ -187,19 +192,21 @@ static void one_click_opens_an_experiment_or_a_lesson(void **state)
     (void)state;
     struct lab *lab = open_lab(LANGUAGE_KO);
     for (int i = 0; i < EXPERIMENTS; i++) {
-        page_click_on(lab, get_title(lab, i));
+        page_click_on(lab, get_question(lab, i));
         assert_experiment_is_open_without_lesson(lab, names[i]);
         press(lab, KEY_CODE_ESCAPE);
     }
-    page_click_on(lab, home_of(&lab->model)->lessons[1]->text[LANGUAGE_KO].title);
-    assert_int_equal(flow_of(&lab->model)->lesson->number, 2);
+    page_click_on(lab, home_of(&lab->model)->lessons[0]->text[LANGUAGE_KO].title);
+    assert_int_equal(flow_of(&lab->model)->lesson->number, 1);
     close_lab(lab);
 }
 
 static int get_selected_row(struct lab *lab)
 {
     uint32_t cursor = home_of(&lab->model)->cursor;
-    return (int)(cursor < HOME_FIRST_EXPERIMENT ? cursor + EXPERIMENTS
+    if (cursor == HOME_ALL_QUESTIONS)
+        return EXPERIMENTS;
+    return (int)(cursor < HOME_FIRST_EXPERIMENT ? cursor + EXPERIMENTS + 1
                                                 : cursor - HOME_FIRST_EXPERIMENT);
 }
 
@@ -217,7 +224,7 @@ static void a_phone_reaches_every_row_by_taps(void **state)
         tap(lab, spot_key("Esc"));
         home_of(&lab->model)->cursor = i % 4 < 2 ? HOME_FIRST_EXPERIMENT : 0;
         page_assert_nothing_cut(lab);
-        int end = EXPERIMENTS + (int)home_of(&lab->model)->lesson_count;
+        int end = EXPERIMENTS + 1 + (int)home_of(&lab->model)->lesson_count;
         for (int row = get_selected_row(lab); row < end; row++)
             while (find_target(lab, spot_row(row - get_selected_row(lab))) < 0)
                 tap(lab, spot_key("PgDn"));
@@ -289,8 +296,11 @@ static void search_finds_and_opens_each_experiment(void **state)
         type(lab, "/");
         type(lab, queries[i / EXPERIMENTS][i % EXPERIMENTS]);
         press(lab, KEY_CODE_ENTER);
-        while (found->rows[found->cursor].kind != FOUND_EXPERIMENT) {
-            assert_in_range(found->cursor, 0, 6);
+        struct experiment *const *items = home_get_experiments(&lab->model)->items;
+        while (found->rows[found->cursor].kind != FOUND_EXPERIMENT ||
+               strcmp(items[found->rows[found->cursor].experiment]->name, names[i % EXPERIMENTS]) !=
+                   0) {
+            assert_in_range(found->cursor + 1, 0, ui_min(12, (int)found->count - 1));
             press(lab, KEY_CODE_DOWN);
         }
         page_click_on(lab, "Open the experiment");

@@ -23,7 +23,7 @@ static void the_agenda_is_edited_on_the_list_and_names_are_remembered(void **sta
     assert_string_equal(plan->names[0], "김민수입");
     assert_string_equal(plan->names[1], "Jiyeon");
     assert_fits_everywhere(lab);
-    type(lab, "jjjaja");
+    type(lab, "jjjja");
     assert_shows(lab, "Remove one");
     for (int i = 0; i < 4; i++) {
         press(lab, KEY_CODE_UP);
@@ -33,11 +33,10 @@ static void the_agenda_is_edited_on_the_list_and_names_are_remembered(void **sta
     assert_shows(lab, "to add it first");
     type(lab, "/");
     submit_words(lab, "zzz");
-    assert_shows(lab, "No lesson matches");
-    press(lab, KEY_CODE_ESCAPE);
-    type(lab, "/");
+    assert_shows(lab, "a topic to discuss");
+    type(lab, "x/");
     submit_words(lab, "aof");
-    type(lab, "ay");
+    type(lab, "y");
     assert_shows(lab, "Link to paste in chat");
     assert_shows(lab, "#meeting=03-log:slow-disk&");
     assert_fits_everywhere(lab);
@@ -109,7 +108,7 @@ static void the_clock_warns_but_never_interrupts(void **state)
     type(lab, "f");
     assert_ptr_equal(lab->model.screen, &takeaway_screen);
     go_on_to(lab, &summary_screen);
-    assert_shows(lab, "1 lesson in 28:01");
+    assert_shows(lab, "1 question in 28:01");
     kill_lab(lab);
     lab = start_with_progress(&place, LANGUAGE_EN);
     type(lab, "g"); /* What was played is not proposed again. */

@@ -176,7 +176,7 @@ static void a_reload_keeps_what_the_host_typed(void **state)
     lab = reload(lab, &place);
     assert_ptr_equal(lab->model.screen, &summary_screen);
     assert_shows(lab, "half a sen");
-    assert_shows(lab, "1 lesson in 1:00");
+    assert_shows(lab, "1 question in 1:00");
     press(lab, KEY_CODE_ESCAPE);
     type(lab, "g");
     assert_shows(lab, "last meeting's summary");
