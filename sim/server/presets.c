@@ -128,8 +128,6 @@ const struct preset server_presets[] = {
     ROW(STOMP, MESSAGE_COST, 95 * US_NS),
     ROW(STOMP, DELIVERY_COST, 30 * US_NS),
     ROW(STOMP, DEFLATE_COST, 65 * US_NS),
-    /* Spring opens a plain subscription, which ignores the Sentinels' events
-     * (StandaloneConnectionProvider.getConnection). */
     {0, 0, 0, 0},
 };
 

@@ -64,7 +64,7 @@ def config_rewrite_needs_a_config_file(workspace: Workspace) -> None:
     expect_match("without a config file", workspace.run("redis-cli", "-h", LOOPBACK, "-p", port, "CONFIG", "REWRITE"))
 
 
-@check("01 save 1 1")
+@check("01 save 3 1")
 def a_crash_loses_the_writes_since_the_snapshot(workspace: Workspace, rule: str) -> None:
     redis = Redis(workspace, rule)
     redis.write("saved", 1)

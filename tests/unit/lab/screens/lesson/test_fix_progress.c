@@ -149,7 +149,7 @@ static void the_rows_of_a_released_file_are_the_same_options_today(void **state)
     free(file);
     flow_open(&lab->model, lesson_numbered(lab, 1));
     assert_row(lab, "More memory", "× ");
-    assert_row(lab, "Snapshot every 2 s", "○ ");
+    assert_row(lab, "Snapshot every 4 s", "○ ");
     assert_row(lab, "AOF, to disk every second", "○ ");
     assert_row(lab, "AOF, to disk before each OK", "○ ");
     close_with_progress(lab);
