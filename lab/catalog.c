@@ -239,6 +239,10 @@ const struct lab_command lab_commands[] = {
      "names a table's value in the SQL of the two requests",
      "두 요청의 SQL에 표시할 값 컬럼의 이름을 지정합니다", act_experiment_line,
      COMMAND_LESSON | COMMAND_EXPERIMENT, 0, NAMES_PARTS},
+    {"no-stalls", "no-stalls",
+     "keeps the wait and the lease of a lock from running out between two lines",
+     "두 줄 사이에서 락의 대기 시간이나 리스가 만료되지 않게 합니다", act_experiment_line,
+     COMMAND_LESSON | COMMAND_EXPERIMENT, 0, NAMES_PARTS},
     {"tour",
      "tour start NAME [CHANGE...] | stop \"TEXT\" | button \"LABEL\" CHANGE... | expect CONDITION "
      "| hint \"TEXT\" | later|hide NAME...",

@@ -311,7 +311,7 @@ enum route_rule route_warning(const struct session *session, const struct touche
             return ROUTE_RULE_SECOND_DATABASE;
     }
     struct error warning;
-    if (loaded_entity_find_warning(world, at.definition, touched->parameter, &warning)) {
+    if (loaded_entity_find_warning(world, 0, at.definition, touched->parameter, &warning)) {
         error_add(text, &warning, at.language);
         return ROUTE_RULE_LOADED_ENTITY;
     }

@@ -13,6 +13,9 @@
 #include "sim/pairs.h"
 #include "sim/route/route.h"
 #include "sim/warnings/warnings.h"
+#include "sim/sentinel/sentinel.h"
+
+#define RULE_MASTER_NAME (1u << 17) /* It follows the numbers of enum route_rule. */
 
 #define WARNINGS_MAX 1000 /* A generated world may repeat one mistake on every line. */
 
@@ -122,6 +125,32 @@ static void judge_long_transaction(struct session *session, const struct world *
         report(session, &warning, false);
 }
 
+/* A Sentinel here calls its master by the component's name, whereas tutorials say `mymaster`. */
+static void judge_master_name(struct session *session, const struct world *world,
+                              const struct command *command)
+{
+    const unsigned verb = command_innermost(command);
+    const uint32_t id = component_find(world, command_word(command, verb + 1));
+    if (strcmp(command_word(command, verb), "tell") != 0 || id == 0 ||
+        component_at(world, id)->kind != KIND_SENTINEL ||
+        !text_same_key(command_word(command, verb + 2), "sentinel") ||
+        !sentinel_takes_master_name(command_word(command, verb + 3)))
+        return;
+    const char *given = command_word(command, verb + 4),
+               *name = parameter_text_by_name(world, id, "watch");
+    struct warning warning = {command->line, command->words[0].column, id, RULE_MASTER_NAME, ""};
+    if (!given[0] || !name[0] || strcmp(given, name) == 0)
+        return;
+    text_printf(
+        &TEXT(warning.text),
+        tr(session->options.language,
+           "this Sentinel knows no master `%s`, so it rejects the command; the master's name is "
+           "`%s`",
+           "이 Sentinel은 `%s` 마스터를 모르므로 명령을 거절합니다. 마스터 이름은 `%s`입니다"),
+        given, name);
+    report(session, &warning, false);
+}
+
 void warnings_note(struct session *session, uint32_t variant, const struct command *command)
 {
     const struct world *world = session->variants[variant].world;
@@ -133,6 +162,7 @@ void warnings_note(struct session *session, uint32_t variant, const struct comma
         note_route(session, variant, command);
     if (strcmp(verb, "long-transaction") == 0)
         judge_long_transaction(session, world, command);
+    judge_master_name(session, world, command);
     uint32_t id = target_of(world, command, 0);
     if (id == 0 || strcmp(verb, "tell") == 0)
         return;

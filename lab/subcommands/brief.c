@@ -208,6 +208,8 @@ static void result_write(const struct brief *brief, const struct brief_result *r
     json_string(&json, "currency", brief->currency);
     json_u64(&json, "machines", result->machines);
     words_write(&json, "too_large", result->too_large);
+    words_write(&json, "unused_host", result->unused_host);
+    words_write(&json, "oversized_heap", result->oversized_heap);
     json_open(&json, "needs", '[');
     json_open(&json, NULL, '{');
     json_string(&json, "text", line);

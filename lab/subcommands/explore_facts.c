@@ -105,6 +105,7 @@ static void write_step_flags(struct json *json, const struct route_step *step)
                  {STEP_NO_KEY, "no-key"},
                  {STEP_SKIP_LOCKED, "skip-locked"},
                  {STEP_IN_DATABASE, "in-database"},
+                 {STEP_REFRESH, "refresh"},
                  {STEP_NX, "nx"}};
     json_open(json, "flags", '[');
     for (size_t i = 0; i < sizeof flags / sizeof *flags; i++)

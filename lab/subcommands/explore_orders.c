@@ -86,6 +86,9 @@ static void write_move(struct json *json, const struct experiment *experiment,
             explore_write_integer(json, "result", step->result);
         if (step->error[0])
             json_string(json, "error", step->error);
+    } else if (run->order[index] == RACE_STALL) {
+        json_string(json, "commands", "");
+        json_string(json, "expires", step->stall.is_lease ? "lease" : "wait");
     } else {
         json_string(json, "commands", race_find_move(run->race, run->order[index])->commands);
     }
@@ -164,6 +167,22 @@ static void write_tested_requests(struct json *json, const struct race_scope *sc
     json_close(json, '}');
 }
 
+static void write_unreached_lines(struct json *json, const struct race_scope *scope)
+{
+    json_open(json, "never_ran", '[');
+    for (int i = 0; i < scope->unreached_count; i++) {
+        for (unsigned line = 0; line < ROUTE_LINES_MAX; line++) {
+            if (!(scope->unreached[i].lines >> line & 1))
+                continue;
+            json_open(json, NULL, '{');
+            json_string(json, "route", scope->unreached[i].route);
+            json_u64(json, "line", line + 1);
+            json_close(json, '}');
+        }
+    }
+    json_close(json, ']');
+}
+
 static void write_search_verdict(struct json *json, const struct order_counts *counts)
 {
     char message[EXPLORE_TEXT_BYTES];
@@ -185,6 +204,8 @@ static void write_search_verdict(struct json *json, const struct order_counts *c
         json_string(json, NULL, message);
     }
     json_close(json, ']');
+    json_bool(json, "needs_only_retry", counts->needs_only_retry);
+    write_unreached_lines(json, &counts->scope);
     write_tested_requests(json, &counts->scope);
 }
 

@@ -127,7 +127,10 @@ void back_rest(struct world *world, uint32_t id, uint32_t back)
 {
     struct balancer *b = balancer_of(world, id);
     struct back *k = back_at(world, b, back);
-    if ((k->flags & BACK_ENDED) != 0 || parameter_get(world, id, BALANCER_KEEPALIVE) == 0) {
+    const uint64_t max_requests = parameter_get(world, id, BALANCER_KEEPALIVE_REQUESTS);
+    k->requests++;
+    if ((k->flags & BACK_ENDED) != 0 || parameter_get(world, id, BALANCER_KEEPALIVE) == 0 ||
+        (max_requests != 0 && k->requests >= max_requests)) {
         back_drop(world, id, back, false);
         return;
     }

@@ -211,6 +211,11 @@ const struct parameter balancer_parameters[] = {
                         "holds it in TIME_WAIT. With server, requests carry Connection: close",
                         "keepalive=no일 때 백엔드 커넥션을 먼저 닫아 TIME_WAIT 소켓이 남는 쪽. "
                         "server이면 요청에 Connection: close를 붙입니다"},
+    [BALANCER_KEEPALIVE_REQUESTS] =
+        {"keepalive_requests", UNIT_COUNT, 0, 1000000000, "0", "off=0", true,
+         "Requests after which a backend connection is closed. nginx has 1000, and HAProxy no "
+         "limit",
+         "백엔드 커넥션 하나로 보내는 최대 요청 수. nginx는 1000이고 HAProxy는 제한이 없습니다"},
     RESTART_PARAMETER_ROWS(BALANCER_PARAMETERS),
 };
 _Static_assert(sizeof balancer_parameters / sizeof balancer_parameters[0] ==

@@ -83,6 +83,7 @@ struct back {
     uint16_t state;  /* enum back_state */
     uint16_t flags;
     uint64_t since_ns; /* it connects since then, or idles */
+    uint64_t requests; /* Those that it has completed. */
 };
 
 /* What a check ended with: HAProxy's numbers. */

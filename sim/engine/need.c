@@ -49,12 +49,21 @@ static unsigned cost_of_part(const char *word, const char *candidate)
     return text_distance(word, part, 1) > 1 ? COST_FAR : 2 * COST_LETTER + 1;
 }
 
+/* The word is the name without its first part, as `time_wait` is for tcp_time_wait. */
+static unsigned cost_of_ending(const char *word, const char *candidate)
+{
+    const char *separator = strpbrk(candidate, "-_");
+    return separator && strlen(word) >= 4 && strcmp(word, separator + 1) == 0 ? 2 * COST_LETTER + 1
+                                                                              : COST_FAR;
+}
+
 void nearest_try(const char *word, const char *candidate, const char **best, unsigned *distance)
 {
     unsigned cost = means(word, candidate) ? 0 : cost_of_letters(word, candidate);
     unsigned beginning = cost_of_beginning(word, candidate), part = cost_of_part(word, candidate);
     cost = beginning < cost ? beginning : cost;
     cost = part < cost ? part : cost;
+    cost = cost < COST_FAR ? cost : cost_of_ending(word, candidate);
     if (cost < COST_FAR && cost < *distance) {
         *distance = cost;
         *best = candidate;

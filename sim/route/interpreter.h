@@ -132,4 +132,16 @@ void run_statement_add_begin(const struct world *world, const struct run *run,
 struct sql_value run_statement_result(struct world *world, struct run *run,
                                       const struct route_step *step, const struct lease_news *news);
 
+/* --- persistence_context.c, only for a run with open-in-view --------------------------------- */
+
+/* Returns what the application sees of the row that a `select` has read. */
+struct sql_value persistence_context_load(struct world *world, struct run *run,
+                                          const struct route_step *step, int64_t key,
+                                          struct sql_value row);
+/* The step has changed the row. */
+void persistence_context_update(struct world *world, struct run *run, const struct route_step *step,
+                                int64_t key);
+/* The run must have a context. */
+void persistence_context_clear(struct world *world, struct run *run);
+
 #endif

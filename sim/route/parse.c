@@ -134,7 +134,11 @@ static bool parse_select(struct parser *p, struct route_step *step)
         return false;
     if (strcmp(peek(p, 0), "where") == 0)
         return parser_fail(p, peek(p, 0), WHERE_NEEDS_COUNT, NULL);
-    return parse_locking_clause(p, step);
+    if (!parse_locking_clause(p, step))
+        return false;
+    if (!limit && accept(p, "refresh"))
+        step->flags |= STEP_REFRESH;
+    return true;
 }
 
 static bool parse_write(struct parser *p, struct route_step *step)

@@ -97,6 +97,7 @@ void route_print_step(struct text *text, const struct world *world,
                                                    : "");
     text_add(text, step->flags & STEP_FOR_SHARE ? " for share" : "");
     text_add(text, step->flags & STEP_SKIP_LOCKED ? " skip locked" : "");
+    text_add(text, step->flags & STEP_REFRESH ? " refresh" : "");
     text_add(text, step->flags & STEP_NX ? " nx" : "");
     print_options(&p, step);
 }

@@ -77,6 +77,8 @@ void run_free(struct world *world, struct run *run)
             run_list_free(world, &run->variables[i]);
         run_list_free(world, &run->result);
     }
+    if (run->persistence_context != 0)
+        persistence_context_clear(world, run);
     if (run->origin.route != 0)
         route_of(world, run->origin.route)->running--;
     route_definition_release(world, run->definition);

@@ -81,10 +81,10 @@ struct run {
     uint8_t failed, has_key;
     uint8_t has_lists; /* A variable may own memory. */
     uint8_t uses_cpu;
-    uint8_t in_listener; /* A transaction has committed, and its listener has not ended yet. */
-    uint8_t hold;        /* enum run_hold */
-    uint32_t flight;     /* Its place in QUEUE_FLIGHT, which only the Redis executor uses. */
-    uint32_t unused_too;
+    uint8_t in_listener;     /* A transaction has committed, and its listener has not ended yet. */
+    uint8_t hold;            /* enum run_hold */
+    uint32_t flight;         /* Its place in QUEUE_FLIGHT, which only the Redis executor uses. */
+    ref persistence_context; /* Or 0. */
     int64_t key;             /* With has_key. */
     uint64_t scratch[4];     /* The executor's own during a step.  It is not cleared. */
     struct sql_value result; /* Of the step that has just ended. */

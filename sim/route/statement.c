@@ -176,6 +176,13 @@ struct sql_value run_statement_result(struct world *world, struct run *run,
     uint32_t table = news->is_standby ? route_step_target(world, step) : 0;
     if (table != 0 && reads_one_value(run, step))
         check_staleness(world, run, table, answer->value);
+    if (run->view != 0 && run->scratch[SCRATCH_SCOPE] == SQL_BY_KEY) {
+        const int64_t key = (int64_t)run->scratch[SCRATCH_KEY];
+        if (reads_one_value(run, step))
+            return persistence_context_load(world, run, step, key, answer->value);
+        if (step->type != STEP_SELECT && answer->rows != 0)
+            persistence_context_update(world, run, step, key);
+    }
     if (step->limit == 0)
         return answer->value;
     run->has_lists = 1;

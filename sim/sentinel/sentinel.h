@@ -77,4 +77,7 @@ void sentinel_report(const struct world *world, struct text *text, enum language
 
 extern const struct kind sentinel_kind;
 
+/* Returns true if the word after `SENTINEL subcommand` has to be the master's name. */
+bool sentinel_takes_master_name(const char *subcommand);
+
 #endif

@@ -205,6 +205,14 @@ bool sentinel_has_part(const char *name)
     return false;
 }
 
+bool sentinel_takes_master_name(const char *subcommand)
+{
+    for (unsigned i = 0; i < sizeof commands / sizeof commands[0]; i++)
+        if (text_same_key(subcommand, commands[i].name))
+            return (commands[i].flags & NAMED) != 0;
+    return false;
+}
+
 void sentinel_asked(struct sentinel_query *query)
 {
     int count = (int)query->count;

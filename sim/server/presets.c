@@ -17,8 +17,9 @@
 
 #define TOMCAT_WEBSOCKET_BYTES 72671u
 #define STOMP_WEBSOCKET_BYTES  96000u
-#define TOMCAT_HTTP_BYTES      18000u  /* TRUTH ws.mem-per-conn.tomcat-http */
-#define TOMCAT_ASYNC_BYTES     104000u /* TRUTH ws.mem-per-conn.tomcat-long-poll */
+#define TOMCAT_HTTP_BYTES      18000u   /* TRUTH ws.mem-per-conn.tomcat-http */
+#define TOMCAT_ASYNC_BYTES     104000u  /* TRUTH ws.mem-per-conn.tomcat-long-poll */
+#define BACKLOG_OF_SOMAXCONN   1000000u /* listen() reduces it to net.core.somaxconn. */
 #define LOOPS_AUTO             0u
 #define REACTOR_MIN_LOOPS      4u
 
@@ -90,13 +91,13 @@ const struct preset server_presets[] = {
     ROW(THREAD_PER_CONNECTION, BASE_MEMORY, 140 * MIB),
     ROW(THREAD_PER_CONNECTION, MESSAGE_COST, 19000),
     ROW(THREAD_PER_CONNECTION, DELIVERY_COST, 5600),
-    /* Spring Boot 3.5.6 on Reactor Netty: ws.webflux.  The CPU times, the backlog and base_memory
+    /* Spring Boot 3.5.6 on Reactor Netty: ws.webflux.  The CPU times and base_memory
      * were not measured, so they are those of bare Netty, and base_heap is Tomcat's. */
     ROW(WEBFLUX, MODEL, SERVER_EVENTLOOP),
     ROW(WEBFLUX, LOOPS, LOOPS_AUTO),
     ROW(WEBFLUX, QUEUE, UNLIMITED),
     ROW(WEBFLUX, MAX_CONNECTIONS, UNLIMITED),
-    ROW(WEBFLUX, ACCEPT_COUNT, 1024),
+    ROW(WEBFLUX, ACCEPT_COUNT, BACKLOG_OF_SOMAXCONN),
     ROW(WEBFLUX, KEEPALIVE_TIMEOUT, UNLIMITED),
     ROW(WEBFLUX, KEEPALIVE_REQUESTS, UNLIMITED),
     ROW(WEBFLUX, DEFLATE, 0),

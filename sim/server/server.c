@@ -62,7 +62,7 @@ static inline bool settle_step(struct world *world, uint32_t id, struct server *
 
 static inline bool timer_is_early_enough(const struct world *world, const struct server *v)
 {
-    if (v->pinged.first != 0)
+    if ((v->pinged.first | v->idle_streams.first) != 0)
         return false;
     return v->idle.first == 0 || v->usual.idle_ns == TIME_NEVER ||
            (v->timer != 0 &&
@@ -208,7 +208,7 @@ void server_gone(struct world *world, uint32_t id)
     audiences_clear(world, &v->visitors);
     v->sessions = 0;
     positions_clear(world, id);
-    v->noted = v->idle = v->pinged = (struct row_list){0, 0};
+    v->noted = v->idle = v->idle_streams = v->pinged = (struct row_list){0, 0};
     v->accepting = 0;
     v->connections = 0;
     v->files_full = 0;

@@ -45,10 +45,11 @@ const struct parameter server_parameters[] = {
     [SERVER_KEEPALIVE_TIMEOUT] =
         {"keepalive_timeout", UNIT_DURATION, 0, YEAR_NS, "75s", "unlimited=max", true,
          "Idle timeout for keep-alive connections. 0s closes the connection after every response. "
-         "nginx uses 75s, Node 5s, Tomcat 60s (20s in its stock server.xml). Netty and WebFlux "
+         "nginx uses 75s, Node 5s, Tomcat 60s (20s for HTTP/2, and in its stock server.xml). Netty "
+         "and WebFlux "
          "have no timeout",
          "keep-alive 커넥션의 유휴 타임아웃. 0s이면 응답할 때마다 커넥션을 닫습니다. 기본값은 "
-         "nginx가 75s, Node가 5s, Tomcat이 60s(기본 server.xml에서는 20s)입니다. Netty와 "
+         "nginx가 75s, Node가 5s, Tomcat이 60s(HTTP/2와 기본 server.xml에서는 20s)입니다. Netty와 "
          "WebFlux에는 타임아웃이 없습니다"},
     [SERVER_KEEPALIVE_REQUESTS] = {"keepalive_requests", UNIT_COUNT, 1, 1000000000, "1000",
                                    "unlimited=max", true,

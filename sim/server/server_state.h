@@ -46,10 +46,11 @@ enum channel_state {
 #define CHANNEL_SLOW    256u /* it is closed for being slow */
 #define CHANNEL_BUS     512u /* no connection: the messages of the bus are its jobs */
 
-#define CHANNEL_DEFLATE    1024u /* It has negotiated permessage-deflate. */
-#define CHANNEL_STOMP      2048u /* Its frames go to the inbound pool. */
-#define CHANNEL_SUBSCRIBED 4096u /* Its STOMP session has joined a room. */
-#define CHANNEL_LONG_CHAT  8192u /* Its client has set WS_FLAG_LONG_CHAT. */
+#define CHANNEL_DEFLATE      1024u  /* It has negotiated permessage-deflate. */
+#define CHANNEL_STOMP        2048u  /* Its frames go to the inbound pool. */
+#define CHANNEL_SUBSCRIBED   4096u  /* Its STOMP session has joined a room. */
+#define CHANNEL_LONG_CHAT    8192u  /* Its client has set WS_FLAG_LONG_CHAT. */
+#define CHANNEL_IDLE_STREAMS 16384u /* With CHANNEL_IDLE, its list is `idle_streams`. */
 
 struct channel {
     uint32_t noted;         /* the next that is noted; of a free row the next free */
@@ -223,9 +224,11 @@ struct server {
     struct job_queue back;    /* came back from outside while the process stood still */
     ref loops;                /* struct loop each */
     uint32_t loop_count;
-    uint32_t loop_next;     /* gets the next connection */
-    struct row_list noted;  /* channels that server_settle looks at */
-    struct row_list idle;   /* channels, by since_ns */
+    uint32_t loop_next;    /* gets the next connection */
+    struct row_list noted; /* channels that server_settle looks at */
+    struct row_list idle;  /* channels, by since_ns */
+    struct row_list
+        idle_streams;       /* The same for HTTP/2 and HTTP/3, which have their own timeout. */
     struct row_list pinged; /* WebSockets, by since_ns: the last ping */
     uint32_t kept_count;    /* frames that kept_bytes counts */
     uint32_t accepting;     /* the channel whose accept costs CPU now; 0 none */

@@ -36,10 +36,11 @@ struct claim {
     uint32_t before, next; /* among the holders or the waiters */
     uint32_t next_held;    /* of its session */
     uint32_t thing, session;
-    uint8_t mode;   /* enum lock_mode */
-    uint8_t kind;   /* enum lock_kind */
-    uint8_t step;   /* enum row_wait */
-    uint8_t passes; /* It does not wait for the claims ahead of it. */
+    uint8_t mode;              /* enum lock_mode */
+    uint8_t kind;              /* enum lock_kind */
+    uint8_t step;              /* enum row_wait */
+    uint8_t passes;            /* It does not wait for the claims ahead of it. */
+    uint64_t has_unique_entry; /* It also locks the row's entry in a secondary UNIQUE index. */
     uint64_t since_ns;
     int64_t key, last; /* As in struct lock_target. */
     int64_t shown_key; /* For reports: the key of the row, or of the insert that waits for a gap. */

@@ -42,8 +42,11 @@ static enum sql_error duplicate_check(const struct statement *st, int64_t key, b
     if (st->table.secondary) /* This applies even at READ COMMITTED. */
         unique_index_lock_gap_before(st, key, LOCK_SHARED);
     const bool changing = row.node != 0 && row_node(st->world, view.table, row.node)->writer != 0;
-    if (st->innodb ? !query_lock(st, target, LOCK_SHARED)
-                   : changing && !query_await(st, target, LOCK_SHARED))
+    if (!st->innodb && changing && !query_await(st, target, LOCK_SHARED))
+        return QUERY_WAITS;
+    if (st->innodb &&
+        !(st->table.secondary && !changing && unique_index_is_only_row_locked(st, &target)) &&
+        !query_lock(st, target, LOCK_SHARED))
         return QUERY_WAITS;
     const bool exists = row_read(&view, row).type != SQL_NULL;
     if (st->table.secondary && exists)
@@ -195,8 +198,10 @@ static unsigned innodb_row_lock(const struct statement *st, struct row_id row)
     }
     if (!query_lock(st, target, st->mode))
         return QUERY_WAITS;
-    if (st->table.secondary)
+    if (st->table.secondary) {
         unique_index_count_row_lock(st);
+        unique_index_lock_entry(st, &target);
+    }
     txn->gap_start = row.key;
     return SQL_FINE;
 }

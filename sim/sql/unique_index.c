@@ -2,7 +2,8 @@
  * InnoDB's locks in a table whose key is a UNIQUE column beside a generated id.
  *
  * An insert appends its row to the primary key first, and only then checks the unique index. A row
- * and its entry in that index share one lock here, because every lookup by key takes both.
+ * and its entry in that index share one lock here, because every lookup by key takes both.  A count
+ * with a condition uses another index, so the lock records whether it includes the entry.
  */
 #include "sim/sql/lock_queue.h"
 #include "sim/sql/query_state.h"
@@ -51,4 +52,26 @@ void unique_index_count_row_lock(const struct statement *st)
     if (!is_covered)
         structures_count_second_index(&set, st->session, st->table.data->number,
                                       st->mode == LOCK_ROW);
+}
+
+void unique_index_lock_entry(const struct statement *st, const struct lock_target *row)
+{
+    const struct lock_set set = lock_set_of(st->world, st->id);
+    if (st->query->counts && st->query->scope != SQL_BY_KEY &&
+        st->query->where.op != SQL_NO_OPERATOR)
+        return;
+    const uint32_t thing = thing_find(&set, row->table, target_key(row), row->row);
+    for (uint32_t c = thing != 0 ? thing_at(&set, thing)->holders.first : 0; c != 0;
+         c = claim_at(&set, c)->next)
+        claim_at(&set, c)->has_unique_entry |= claim_at(&set, c)->session == st->session;
+}
+
+bool unique_index_is_only_row_locked(const struct statement *st, const struct lock_target *row)
+{
+    const struct lock_set set = lock_set_of(st->world, st->id);
+    const uint32_t thing = thing_find(&set, row->table, target_key(row), row->row);
+    if (thing == 0 || thing_at(&set, thing)->waiters.count != 0)
+        return false;
+    const struct claim *holder = claim_at(&set, thing_at(&set, thing)->holders.first);
+    return holder->mode == LOCK_ROW && holder->session != st->session && !holder->has_unique_entry;
 }

@@ -4,9 +4,10 @@
 
 #include "sim/route/definition.h"
 
-/* Returns true and sets `warning` if the line, counted from 0, assigns a locking read of a row that
- * its transaction has already read without a lock. */
-bool loaded_entity_find_warning(const struct world *world, const struct route_definition *code,
-                                unsigned line, struct error *warning);
+/* Returns true and sets `warning` if the line, counted from 0, reads a row under a lock, but JPA
+ * has loaded that row before the lock.  `process` runs the code, and 0 stands for any server. */
+bool loaded_entity_find_warning(const struct world *world, uint32_t process,
+                                const struct route_definition *code, unsigned line,
+                                struct error *warning);
 
 #endif

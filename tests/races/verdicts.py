@@ -74,6 +74,45 @@ class Verdicts(unittest.TestCase):
             self.expect("safe", f"work 1ms; lock x {options}; {RACY}; unlock x", invariant="t.lost_updates == 0")
         self.expect("safe", f"work 1ms; lock x in redis wait=1s; {ATOMIC}; unlock x", setup='action x "Crash" during=A wait=1s kill shop && start shop')
 
+    def test_a_wait_can_run_out_between_any_two_lines(self):
+        for lock in ("lock x", "lock x in db", "lock x in redis", "lock x in redis poll=300ms"):
+            for wait in ("1s", "40s"):
+                self.expect("broken", f"{lock} wait={wait} catch lock-timeout; {RACY}; unlock x", invariant="t.sum == 3")
+            for handler in ("", "catch lock-timeout return busy"):
+                self.expect("safe", f"{lock} wait=2s {handler}; {RACY}; unlock x", invariant="t.sum == 3")
+        self.expect("safe", f"begin; insert log; lock x wait=1s; {ATOMIC}; unlock x; commit", invariant="t.sum == 3")
+        self.expect("broken", f"insert log; lock x wait=1s; {ATOMIC}; unlock x", invariant="t.sum == 3")
+
+    def test_a_fixed_lease_can_expire_between_any_two_lines(self):
+        for lease in ("3s", "10min"):
+            row = self.expect("broken", f"lock x in redis lease={lease}; {RACY}; unlock x", invariant="t.lost_updates == 0")
+            self.assertIn("W", row["shortest_broken"])
+        self.expect("safe", f"lock x in redis; {RACY}; unlock x", invariant="t.lost_updates == 0")
+        self.expect("safe", f"lock x in redis lease=3s; {RACY} where value == n; unlock x", invariant="t.lost_updates == 0")
+        self.expect("safe", f"lock x in redis lease=3s; {RACY}; unlock x", invariant="t.lost_updates == 0", setup="no-stalls")
+
+    def test_open_in_view_keeps_an_entity_for_the_whole_request(self):
+        view = {"setup": "set shop open-in-view=yes", "invariant": "t.sum == 3"}
+        row_lock = "begin; n = select t 1 for update{}; update t 1 = n - 1; commit"
+        for first in ("m = select t 1", "m = select t key", "begin; m = select t 1 for update; commit"):
+            for rest in (row_lock.format(""), f"lock x; begin; {RACY}; commit; unlock x"):
+                self.assertEqual(len(self.expect("broken", f"{first}; {rest}", **view)["warnings"]), 1)
+                self.expect("safe", f"{first}; {rest}", invariant="t.sum == 3")
+        for code in (f"m = select t 1; {row_lock.format(' refresh')}", f"m = select count t 1; {row_lock.format('')}"):
+            self.assertEqual(self.expect("safe", code, **view)["warnings"], [])
+
+    def test_a_branch_that_never_ran_is_listed(self):
+        row = self.expect("safe", "begin; n = select t 1 for update; update t 1 = n - 1; if n == 1 insert log; commit", invariant="t.sum == 3")
+        self.assertEqual(row["never_ran"], [{"route": name, "line": 4} for name in "ab"])
+        self.expect("safe", f"begin; n = select t 1 for update; if n == nil insert t 1 = 1; if n != nil {ATOMIC}; commit")
+
+    def test_a_deadlock_that_keeps_the_data_needs_only_a_retry(self):
+        code = f"begin isolation=serializable; {RACY}; commit"
+        self.assertTrue(self.expect("deadlocks", code, invariant="t.lost_updates == 0")["needs_only_retry"])
+        self.assertIn("data is safe, needs a retry", run("explore --compare", code, invariant="t.lost_updates == 0").stdout)
+        self.assertFalse(self.expect("deadlocks", code, invariant="t.sum == 3")["needs_only_retry"])
+        self.assertFalse(self.expect("deadlocks", *(f"lock {x} wait=2s; lock {y} wait=2s; unlock {y}; unlock {x}" for x, y in ("xy", "yx")))["needs_only_retry"])
+
     def test_a_write_must_take_effect_in_some_order(self):
         self.expect("write-not-run", f"insert log; n = select t 1; if n > 9 {ATOMIC}")
         self.expect("write-not-run", ATOMIC, "update t 9 = 1")
@@ -112,7 +151,7 @@ class Verdicts(unittest.TestCase):
 
     def test_locking_a_loaded_entity_gets_a_warning(self):
         tail = "n = select t 1 for update; update t 1 = n - 1; commit"
-        for head, count in (("begin; m = select t 1", 1), ("m = select t 1; begin", 0), ("begin; m = select t 2", 0), ("begin; m = select count t 1", 0)):
+        for head, count in (("begin; m = select t 1", 1), ("begin; m = select t key", 1), ("m = select t 1; begin", 0), ("begin; m = select t 2", 0), ("begin; m = select count t 1", 0)):
             self.assertEqual(len(self.expect("safe", f"{head}; {tail}", ATOMIC)["warnings"]), count, head)
             self.assertEqual(run("run", f"{head}; {tail}", ATOMIC).stderr.count("JPA"), count, head)
 

@@ -108,8 +108,8 @@ def find_difference(order: Json, replay: Replay) -> str:
 
 
 def can_replay_execution_order(order: Json) -> bool:
-    """Besides lines, the replay can let time pass and kill a request. It cannot stage another fault, such as a failover."""
-    return all(move["killed"] or not move.get("commands") for move in order["moves"])
+    """Besides lines, the replay can let time pass and kill a request. It cannot stage another fault, such as a failover, or time out a wait."""
+    return all(move["killed"] or not (move.get("commands") or move.get("expires") == "wait") for move in order["moves"])
 
 
 def describe_traffic(order: Json) -> str:

@@ -18,10 +18,12 @@ ERRORS = {
 }
 LOCK_CLAUSES = {"no-key": " FOR NO KEY UPDATE", "for-update": " FOR UPDATE", "for-share": " FOR SHARE"}
 UNLOCK_SCRIPT = "if redis.call('GET', KEYS[1]) == ARGV[1] then return redis.call('DEL', KEYS[1]) end return 0"
-SUPPORTED_FLAGS, SUPPORTED_OPTIONS = {"count", "nx", "in-database", *LOCK_CLAUSES}, {"ttl", "lease", "retry", "retry_delay"}
+SUPPORTED_FLAGS, SUPPORTED_OPTIONS = {"count", "nx", "refresh", "in-database", *LOCK_CLAUSES}, {"ttl", "lease", "retry", "retry_delay", "isolation"}
 # Redis gets each TTL in microseconds where it expects milliseconds, so a busy machine cannot make a key expire.
 TTL_UNIT_NS = 1000
 STAND_IN_PARENT_ROWS = 9
+# The values of `begin isolation=`, in the order of enum route_isolation.
+ISOLATION_LEVELS = ("read-committed", "repeatable-read", "serializable", "read-uncommitted")
 
 
 class Tables:
@@ -33,13 +35,13 @@ class Tables:
         self.deadlock_timeout_ms = 0
         self.are_fresh = False
         self.declarations: Json = row["tables"]
-        expect(all(table["unique"] for table in self.declarations.values()), "the replay needs unique keys")
         (level,) = {table["isolation"] for table in row["tables"].values()}
+        self.level: str = level
         for name in "ab":
             server.use_level(name, level)
 
     def read_rows(self) -> dict[str, list[list[int]]]:
-        return {table: [[int(key), int(value)] for key, value in self.server.admin.run(f"SELECT id, value FROM {table} ORDER BY id")] for table in self.initial}
+        return {table: [[int(key), int(value)] for key, value in self.server.admin.run(f"SELECT id, value FROM {table} ORDER BY id, value")] for table in self.initial}
 
     def create_tables(self) -> None:
         """The lab describes only the tables that a route names, so any other parent gets a few rows of its own."""
@@ -50,17 +52,20 @@ class Tables:
         for name, rows in tables.items():
             declaration = self.declarations.get(name, {})
             columns = "id bigint PRIMARY KEY, value bigint"
-            if declaration.get("secondary"):
-                columns = f"serial {'bigserial' if is_postgres else 'bigint AUTO_INCREMENT'} PRIMARY KEY, id bigint UNIQUE, value bigint"
+            is_unique = declaration.get("unique", True)
+            if declaration.get("secondary") or not is_unique:
+                columns = f"serial {'bigserial' if is_postgres else 'bigint AUTO_INCREMENT'} PRIMARY KEY, id bigint{' UNIQUE' * is_unique}, value bigint"
             if declaration.get("references"):
                 columns += f", FOREIGN KEY (value) REFERENCES {declaration['references']} (id)"
             self.server.admin.run(f"CREATE TABLE {name} ({columns})")
+            if not is_unique and declaration["index"]:
+                self.server.admin.run(f"CREATE INDEX {name}_id ON {name} (id)")
             if rows:
                 self.server.admin.run(f"INSERT INTO {name} (id, value) VALUES {', '.join(str(tuple(row)) for row in rows)}")
 
     def reset_rows(self, deadlock_timeout_ms: int) -> None:
         """After an insert, a delete or a change of an indexed value, only a new table is free of deleted records, which InnoDB would lock."""
-        if not self.are_fresh or any(table["references"] for table in self.declarations.values()):
+        if not self.are_fresh or any(table["references"] or not table["unique"] for table in self.declarations.values()):
             self.create_tables()
         else:
             for table, rows in self.initial.items():
@@ -85,11 +90,14 @@ class Replay:
 
     def __init__(self, server: Server, tables: Tables, redis: Callable[[], RedisConnection], row: Json) -> None:
         self.server, self.tables, self.get_redis, self.code = server, tables, redis, row["code"]
+        self.users: dict[str, int] = {side: request["user"] for side, request in row["tested"].items()}
+        self.last_keys = {table: max((key for key, _ in rows), default=0) for table, rows in tables.initial.items()}
         self.moves: list[Json] = []
         self.results: dict[int, Json] = {}
         self.pending: dict[str, int] = {}
         self.variables: dict[str, dict[str, int | None]] = {"A": {}, "B": {}}
         self.in_transaction: set[str] = set()
+        self.has_own_level: set[str] = set()
         self.local_locks: dict[tuple[str, str], str] = {}
         self.lock_keys: set[str] = set()
         self.named_lock_users: set[str] = set()
@@ -110,6 +118,8 @@ class Replay:
         while not failure and (sides := (self.in_transaction | self.named_lock_users) - set(self.pending)):
             self.roll_back(sides.pop())
             self.wait_for_statements()
+        for side in () if failure else self.has_own_level:
+            self.server.use_level(side.lower(), self.tables.level)
 
     def get_session(self, side: str) -> Connection:
         return self.server.sessions[side.lower()]
@@ -135,8 +145,8 @@ class Replay:
             if isinstance(term, dict):
                 value = self.variables[side].get(term["variable"])
                 return "NULL" if value is None else str(value)
-            expect(term not in ("id", "user", "key", "now", "random"), f"the replay does not know the term `{term}`")
-            return {"==": "=", "nil": "NULL"}.get(term, str(term))
+            expect(term not in ("id", "now", "random"), f"the replay does not know the term `{term}`")
+            return {"==": "=", "nil": "NULL", "key": "1", "user": str(self.users[side])}.get(term, str(term))
 
         return " ".join(map(format_sql_term, terms))
 
@@ -156,7 +166,10 @@ class Replay:
             return "ROLLBACK" if move["rollback"] else str(step["verb"]).upper()
         value = move["operand"] if "operand" in move else self.format_sql_expression(side, step.get("value", [0]))
         if step["verb"] == "insert":
-            return f"INSERT INTO {step['name']} (id, value) VALUES ({move['key']}, {value})"
+            # Like AUTO_INCREMENT, a generated key follows the highest one so far, and a rollback does not return it.
+            key = move.get("key", self.last_keys[step["name"]] + 1)
+            self.last_keys[step["name"]] = max(key, self.last_keys[step["name"]])
+            return f"INSERT INTO {step['name']} (id, value) VALUES ({key}, {value})"
         where = f" WHERE id = {move['key']}" if "key" in move else ""
         where += f" {'AND' if where else 'WHERE'} {self.format_sql_expression(side, step['where'])}" if "where" in step else ""
         if step["verb"] == "update":
@@ -170,8 +183,14 @@ class Replay:
 
     def send_statement(self, move: Json) -> None:
         verb = self.get_step(move)["verb"]
+        if move["move"] in self.has_own_level - self.in_transaction:
+            self.has_own_level.remove(move["move"])
+            self.server.use_level(move["move"].lower(), self.tables.level)
         if verb == "begin":
             self.in_transaction.add(move["move"])
+            if (level := self.get_step(move)["options"].get("isolation")) is not None:
+                self.server.use_level(move["move"].lower(), ISOLATION_LEVELS[level])
+                self.has_own_level.add(move["move"])
         if verb == "lock":
             self.named_lock_users.add(move["move"])
         self.tables.are_fresh &= verb not in ("insert", "delete")

@@ -13,6 +13,13 @@ CASES = {
     "unique-gap": (UNIQUE, "begin; insert member 20; insert member 15", "insert member 20"),
     "unique-duplicate": (UNIQUE, "begin; insert member 1 catch duplicate-key", "insert member 30"),
     "count-children": (CHILDREN, *(f"begin; select count seat where value == 5 for update; insert seat {key} = 5" for key in (7, 8))),
+    "count-duplicate": (
+        "add table room on db rows=2\nadd table seat on db rows=2 value=1 unique=secondary references=room",
+        "begin; select count seat where value == 1 for update", "begin; insert seat 1 = 1 catch duplicate-key",
+    ),
+    "own-isolation": (PLAIN, *["begin isolation=serializable; n = select book 1; update book 1 = n + 1"] * 2),
+    "no-unique-key": ("add table vote on db unique=no", *["n = select count vote where value == user; if n == 0 insert vote key = user"] * 2),
+    "generated-key": (PLAIN, "begin; insert book = 3", "insert book = 4"),
     "count-scan": (PLAIN, "begin; select count book where value > 0 for share", "insert book 5 = 1; update book 2 = 0"),
     "named-lock": (PLAIN, *["lock book:1 in db; n = select book 1; update book 1 = n + 1"] * 2),
     "named-lock-cycle": (PLAIN, "lock a in db; lock b in db; select book 1", "lock b in db; lock a in db"),

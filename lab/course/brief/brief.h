@@ -118,6 +118,9 @@ struct brief_result {
     uint64_t cost; /* a month, in the brief's currency */
     uint32_t machines;
     char too_large[NAME_BYTES]; /* a machine that has no price; "" none */
+    /* The first host without a process, and the first server whose heap exceeds the RAM of its
+     * host.  Each is "" if there is none. */
+    char unused_host[NAME_BYTES], oversized_heap[NAME_BYTES];
     bool within_budget;
     uint32_t held, of;                                 /* the budget is one of them */
     struct brief_finding needs[BRIEF_NEEDS];           /* as brief->needs */

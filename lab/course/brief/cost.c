@@ -2,6 +2,26 @@
 #include "lab/course/brief/inside.h"
 
 #include "lab/output/price/price.h"
+#include "sim/machine/machine.h"
+#include "sim/server/server.h"
+
+static void design_inspect_host(const struct world *world, uint32_t host,
+                                struct brief_result *result)
+{
+    bool is_used = false;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
+        const struct component *process = component_at(world, id);
+        if (!component_is_process(world, id) || process->machine != host)
+            continue;
+        is_used = true;
+        if (!result->oversized_heap[0] && process->kind == KIND_SERVER &&
+            parameter_is_written(world, id, SERVER_HEAP) &&
+            parameter_get(world, id, SERVER_HEAP) > parameter_get(world, host, MACHINE_RAM))
+            memcpy(result->oversized_heap, process->name, NAME_BYTES);
+    }
+    if (!is_used && !result->unused_host[0])
+        memcpy(result->unused_host, component_at(world, host)->name, NAME_BYTES);
+}
 
 bool design_cost(const struct brief *brief, const struct world *world, struct brief_result *result,
                  const struct saying *saying)
@@ -16,6 +36,7 @@ bool design_cost(const struct brief *brief, const struct world *world, struct br
             continue;
         const struct price *price = cost_of_machine(prices, world, id).price;
         result->machines++;
+        design_inspect_host(world, id, result);
         if (price)
             result->cost += brief_is_in_won(brief) ? price->month.won : price->month.cents;
         else if (!result->too_large[0])

@@ -36,6 +36,23 @@ void brief_money_add(struct text *to, const struct brief *brief, uint64_t amount
     money_add_amount(to, amount, brief_is_in_won(brief), language);
 }
 
+static void brief_warnings_add(struct text *to, const struct brief_result *result,
+                               enum language language)
+{
+    if (result->unused_host[0])
+        text_printf(to,
+                    tr(language, " Host %s is unused: it runs nothing, but costs money.",
+                       " %s 호스트는 아무것도 실행하지 않는데 비용이 듭니다."),
+                    result->unused_host);
+    if (result->oversized_heap[0])
+        text_printf(
+            to,
+            tr(language,
+               " The heap of %s exceeds the RAM of its host, so the kernel can kill it under load.",
+               " %s 서버의 힙이 호스트의 RAM보다 커서 부하가 걸리면 커널이 종료할 수 있습니다."),
+            result->oversized_heap);
+}
+
 void brief_sum_add(struct text *to, const struct brief *brief, const struct brief_result *result,
                    enum language language)
 {
@@ -55,6 +72,7 @@ void brief_sum_add(struct text *to, const struct brief *brief, const struct brie
     else
         text_printf(to, "The design costs %s a month for %u host%s.", money, result->machines,
                     result->machines == 1 ? "" : "s");
+    brief_warnings_add(to, result, language);
 }
 
 void brief_budget_add(struct text *to, const struct brief *brief, enum language language)

@@ -191,7 +191,9 @@ bool experiment_build_race(struct race *race, const struct experiment *experimen
     struct experiment_run run;
     bool is_built =
         experiment_run_open(&run, experiment, &version->plan, (struct session_options){0});
-    *race = (struct race){.start = run.session, .settle_ns = experiment->settle_ns};
+    *race = (struct race){.start = run.session,
+                          .settle_ns = experiment->settle_ns,
+                          .has_no_stalls = experiment->has_no_stalls};
     *error = run.result.error;
     if (!is_built || !apply_learner_edits(race->start, version->edits, error) ||
         !add_race_requests(race, experiment, &version->plan, error))

@@ -327,7 +327,8 @@ struct experiment {
     uint64_t seed;      /* Unless it is 0, it replaces the world's seed. */
     uint64_t moment_ns; /* When the caption concludes after a fault. */
     uint64_t warm_up_ns, settle_ns; /* For the plans that no timing matches. */
-    uint64_t last_scheduled_ns;     /* The last command that each run has to cover, or 0. */
+    bool has_no_stalls;
+    uint64_t last_scheduled_ns; /* The last command that each run has to cover, or 0. */
     struct error warnings[EXPERIMENT_WARNINGS]; /* About lines that seem to be misplaced. */
     int warning_count;
     uint64_t length_ns; /* The timeline shows half of it, and a run lasts at least so long. */
@@ -373,6 +374,8 @@ bool experiment_lists_action(const struct experiment *experiment, int action, in
 
 /* Returns the latest time that an `at`, `after` or `every` on the line names, or 0. */
 uint64_t experiment_find_scheduled_ns(const struct command *line);
+/* Returns when the last `... for DURATION` of the line ends, counted from the line, or 0. */
+uint64_t experiment_find_fault_end_ns(const struct command *line);
 
 /* Reads an order such as "AAxBB". Whether its moves are possible shows only when it is played. */
 bool experiment_parse_execution_order(const struct experiment *experiment, const char *word,

@@ -151,6 +151,7 @@ bool loader_read_tradeoffs_caveat(struct experiment_loader *loader, struct trade
 
 bool loader_read_request(struct experiment_loader *loader);
 bool loader_read_invariant(struct experiment_loader *loader);
+bool loader_read_no_stalls(struct experiment_loader *loader);
 bool loader_read_value_column(struct experiment_loader *loader);
 /* These read the options that come next, if there are any. */
 bool loader_read_move_options(struct experiment_loader *loader, struct experiment_action *action);

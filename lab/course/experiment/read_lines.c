@@ -360,7 +360,8 @@ bool loader_read_line(struct experiment_loader *loader)
                  {"moment", loader_read_moment},       {"until", loader_read_until},
                  {"scene", loader_read_scene},         {"tradeoffs", loader_read_tradeoffs_line},
                  {"tour", loader_read_tour_line},      {"request", loader_read_request},
-                 {"invariant", loader_read_invariant}, {"value-column", loader_read_value_column}};
+                 {"invariant", loader_read_invariant}, {"value-column", loader_read_value_column},
+                 {"no-stalls", loader_read_no_stalls}};
     const char *name = command_word(&loader->command, 0);
     size_t index = 0;
     while (strcmp(lines[index].name, name) != 0) {
@@ -377,7 +378,7 @@ bool loader_read_line(struct experiment_loader *loader)
                                       GROUPED(loader->plans_line));
     if (!loader->plans_line && word_listed(name, "scene tradeoffs"))
         loader->plans_line = loader->command.line;
-    if (word_listed(name, "request invariant value-column"))
+    if (word_listed(name, "request invariant value-column no-stalls"))
         loader->stepper_line = loader->command.line;
     if (loader->is_in_control && !word_listed(name, "value typed also")) {
         loader->is_in_control = false;

@@ -82,6 +82,12 @@ bool loader_read_value_column(struct experiment_loader *loader)
     return loader_expect_end_of_line(loader);
 }
 
+bool loader_read_no_stalls(struct experiment_loader *loader)
+{
+    loader->experiment->has_no_stalls = true;
+    return loader_expect_end_of_line(loader);
+}
+
 bool loader_read_move_options(struct experiment_loader *loader, struct experiment_action *action)
 {
     for (const char *option;; loader->stepper_line = loader->command.line) {
@@ -131,7 +137,7 @@ bool experiment_parse_execution_order(const struct experiment *experiment, const
         order[i] = (char)(word[i] == 'A' || word[i] == 'B' ? word[i] - 'A' + 'a' : word[i]);
         if (i == length)
             return true;
-        if (race_get_request_index(order[i]) == RACE_NO_SIDE &&
+        if (race_get_request_index(order[i]) == RACE_NO_SIDE && order[i] != RACE_STALL &&
             experiment_find_action(experiment, (const char[]){order[i], 0}) == EXPERIMENT_NONE)
             break;
     }

@@ -154,6 +154,32 @@ uint64_t experiment_find_scheduled_ns(const struct command *line)
     return last_ns;
 }
 
+static uint64_t find_fault_duration_ns(const struct command *command)
+{
+    const unsigned verb = word_listed(command_word(command, 0), "at after every") ? 2 : 0;
+    const char *duration = command_value_of(command, "for");
+    uint64_t duration_ns = 0;
+    if (word_listed(command_word(command, verb), "add set alert route edit tell"))
+        return 0;
+    for (unsigned i = verb + 1; i + 1 < command->count; i++)
+        if (strcmp(command_word(command, i), "for") == 0)
+            duration = command_word(command, i + 1);
+    return duration && value_parse(duration, UNIT_DURATION, NULL, &duration_ns, &(struct error){0})
+               ? duration_ns
+               : 0;
+}
+
+uint64_t experiment_find_fault_end_ns(const struct command *line)
+{
+    struct command part;
+    uint64_t end_ns = 0;
+    for (struct command_chain chain = {.line = line}; command_chain_next(&chain, &part);)
+        if (find_fault_duration_ns(&part) != 0)
+            end_ns = max_u64(end_ns,
+                             experiment_find_scheduled_ns(&part) + find_fault_duration_ns(&part));
+    return end_ns;
+}
+
 static void cover_scheduled_line(struct experiment *experiment, const struct command *line)
 {
     uint64_t time_ns = experiment_find_scheduled_ns(line);

@@ -7,7 +7,9 @@
 #include "lab/base/files/alloc.h"
 #include "lab/base/paths/places.h"
 #include "lab/course/experiment/run.h"
+#include "lab/course/experiment/tradeoffs.h"
 #include "lab/session/language/script.h"
+#include "sim/engine/minmax.h"
 
 #define BUILD_WARNINGS 16
 
@@ -162,17 +164,67 @@ static void warn_about_shared_settings(const struct warning_search *search, int 
 
 /* --- Commands after the end ------------------------------------------------------------------- */
 
-static void warn_if_scheduled_late(const struct warning_search *search,
-                                   const struct command *command, uint64_t end_ns)
+static void warn_if_unfinished(const struct warning_search *search, const struct command *command,
+                               uint64_t end_ns)
 {
     char time[32] = "";
     struct error error;
-    uint64_t time_ns = experiment_find_scheduled_ns(command);
-    if (time_ns < end_ns)
+    const uint64_t scheduled_ns = experiment_find_scheduled_ns(command);
+    const uint64_t fault_end_ns = experiment_find_fault_end_ns(command);
+    const bool is_late = scheduled_ns >= end_ns;
+    if (!is_late && fault_end_ns < end_ns)
         return;
-    plan_append_time(&TEXT(time), time_ns);
-    error_set(&error, ERROR_EXPLORE_AFTER_END, 0, time);
+    plan_append_time(&TEXT(time), is_late ? scheduled_ns : fault_end_ns);
+    error_set(&error, is_late ? ERROR_EXPLORE_AFTER_END : ERROR_EXPLORE_DURING_FAULT, 0, time);
     report_error_as_warning(search, &error, command->line);
+}
+
+/* --- Tables ----------------------------------------------------------------------------------- */
+
+static bool are_options_identical(const struct experiment *experiment, int a, int b)
+{
+    const struct tradeoffs *table = experiment->tradeoffs;
+    for (int column = 0; column < table->column_count; column++) {
+        const struct experiment_plan first =
+            tradeoffs_make_plan(table, (struct tradeoffs_cell){a, column});
+        const struct experiment_plan second =
+            tradeoffs_make_plan(table, (struct tradeoffs_cell){b, column});
+        if (!plan_equals(experiment, &first, &second))
+            return false;
+    }
+    return true;
+}
+
+static void warn_about_identical_options(const struct warning_search *search)
+{
+    const struct tradeoffs *table = search->experiment->tradeoffs;
+    for (int b = 1; table && b < table->option_count; b++) {
+        struct error error;
+        int a = 0;
+        while (a < b && !are_options_identical(search->experiment, a, b))
+            a++;
+        if (a == b)
+            continue;
+        error_set(&error, ERROR_EXPLORE_SAME_OPTIONS, 0, table->options[a].name,
+                  table->options[b].name);
+        report_error_as_warning(search, &error, table->options[b].line);
+    }
+}
+
+/* A column can have a fault and a `settle` that no action has by itself. */
+static uint64_t find_shortest_time_after(const struct experiment *experiment, int action,
+                                         uint64_t shortest_ns)
+{
+    const struct tradeoffs *table = experiment->tradeoffs;
+    for (int i = 0; table && i < table->option_count * table->column_count; i++) {
+        const struct experiment_plan plan = tradeoffs_make_plan(
+            table, (struct tradeoffs_cell){i / table->column_count, i % table->column_count});
+        const uint64_t end_ns = plan_get_end_ns(experiment, &plan);
+        for (int k = 0; k < plan.fault_count; k++)
+            if (plan.faults[k].action == action && plan.faults[k].time_ns < end_ns)
+                shortest_ns = min_u64(shortest_ns, end_ns - plan.faults[k].time_ns);
+    }
+    return shortest_ns;
 }
 
 /* --- The whole -------------------------------------------------------------------------------- */
@@ -193,7 +245,7 @@ static void warn_about_value(const struct warning_search *search, int control, i
         .experiment = experiment, .plan = &plan, .operation.action = EXPERIMENT_NONE};
     while (operation_next_line(&cursor, &command))
         if (experiment->commands[cursor.next_line - 1].control == control)
-            warn_if_scheduled_late(search, &command, plan_get_end_ns(experiment, &plan));
+            warn_if_unfinished(search, &command, plan_get_end_ns(experiment, &plan));
 }
 
 static void warn_about_action(const struct warning_search *search, int action)
@@ -207,8 +259,10 @@ static void warn_about_action(const struct warning_search *search, int action)
     plan_add_fault(&plan, action, 0);
     struct operation_cursor cursor = {
         .experiment = experiment, .plan = &plan, .operation.action = action};
+    const uint64_t end_ns =
+        find_shortest_time_after(experiment, action, plan_get_end_ns(experiment, &plan));
     while (operation_next_line(&cursor, &command))
-        warn_if_scheduled_late(search, &command, plan_get_end_ns(experiment, &plan));
+        warn_if_unfinished(search, &command, end_ns);
 }
 
 void experiment_report_warnings(const struct experiment *experiment,
@@ -227,10 +281,11 @@ void experiment_report_warnings(const struct experiment *experiment,
     if (!output.omits_world)
         warn_about_shared_settings(&search, EXPERIMENT_NONE);
     for (struct script_cursor cursor = {.rest = experiment->world}; script_next(&cursor, &line);)
-        warn_if_scheduled_late(&search, &line.whole, plan_get_end_ns(experiment, plan));
+        warn_if_unfinished(&search, &line.whole, plan_get_end_ns(experiment, plan));
     for (int control = 0; control < experiment->control_count; control++)
         for (int value = 0; value < experiment->controls[control].value_count; value++)
             warn_about_value(&search, control, value);
     for (int action = 0; action < experiment->action_count; action++)
         warn_about_action(&search, action);
+    warn_about_identical_options(&search);
 }

@@ -2,6 +2,7 @@
 #include "lab/search/limit/verify.h"
 
 #include "lab/search/limit/gap.h"
+#include "lab/search/limit/wall.h"
 
 #define SHORT_SEED_NS      (500 * MS_NS)
 #define VERIFY_SMALL_STEPS 3 /* Chance seldom explains more, so each further step is doubled. */
@@ -143,11 +144,15 @@ bool limit_verify(struct limit_search *search, const struct limit_verdict *first
     result->seeds = search->seeds;
     if (best.first)
         limit_record_pass(search, best.first);
-    /* The bottleneck was found in runs that ended before the snapshot, so it does not explain a
-     * much lower limit. */
-    if (result->forecast.is_fork_at_risk && passed * 5 < result->highest * 4)
-        result->walls[0] = (struct limit_wall){.limit = LIMIT_UNKNOWN};
     result->min_run_ns = best.min_run_ns;
     result->max_run_ns = best.max_run_ns;
-    return true;
+    /* The bottleneck of the first runs does not explain a much lower limit. */
+    if (passed == 0 || result->wall_count == 0 || passed * 5 >= result->highest * 4)
+        return true;
+    const uint32_t seed = result->retest.seed - LIMIT_SEED_FIRST;
+    const struct limit_step retest = {.load = result->retest.load,
+                                      .seed = seed,
+                                      .changes = &search->changes,
+                                      .is_soak = seed == 0};
+    return limit_wall_find_for_retest(&search->bench, &retest, &result->walls[0]);
 }

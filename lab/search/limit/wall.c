@@ -9,6 +9,8 @@
 
 #include <stdlib.h>
 
+#include "lab/base/files/alloc.h"
+
 /* Where requests queue up within half of this time, a setting that keeps all calm for all of it has
  * helped.  What fills slowly, or makes requests fail, takes a whole step. */
 #define ENOUGH_NS (6 * SECOND_NS)
@@ -19,6 +21,7 @@ struct naming {
     struct limit_bench *bench;
     struct wall_groups *groups;
     uint64_t load, enough_ns, short_ns;
+    const struct limit_step *retest;  /* The run that failed, if an ordinary one holds. */
     bool is_first;                    /* It is the wall of the system as it is. */
     bool may_pass_short;              /* A short run may show that a change helps. */
     bool has_short_pass;              /* One of them did. */
@@ -40,8 +43,10 @@ static enum answer try_it(struct naming *naming)
             if (group->raised && (int)group->hint == hint)
                 group->raised = wall_group_add(groups, group, &naming->changes);
     const struct limit_step step = {.load = naming->load,
+                                    .seed = naming->retest ? naming->retest->seed : 0,
+                                    .is_soak = naming->retest && naming->retest->is_soak,
                                     .changes = &naming->changes,
-                                    .enough_ns = naming->enough_ns,
+                                    .enough_ns = naming->retest ? 0 : naming->enough_ns,
                                     .short_ns = naming->short_ns,
                                     .purpose = LIMIT_FOR_WALL,
                                     .look = wall_signs_look};
@@ -233,6 +238,25 @@ bool limit_wall_find(struct limit_bench *bench, const struct limit_changes *befo
         known = !naming->groups || name_it(naming, breaks_at, wall, of_generator);
         wall_groups_close(naming->groups);
     }
+    free(naming);
+    return known;
+}
+
+bool limit_wall_find_for_retest(struct limit_bench *bench, const struct limit_step *retest,
+                                struct limit_wall *wall)
+{
+    struct naming *naming = xcalloc(1, sizeof *naming);
+    bool of_generator = false;
+    *wall = (struct limit_wall){.limit = LIMIT_UNKNOWN};
+    *naming = (struct naming){.bench = bench,
+                              .groups = wall_groups_open(bench, retest->changes),
+                              .load = retest->load,
+                              .retest = retest,
+                              .is_first = true};
+    const bool known = !naming->groups || name_it(naming, retest->load, wall, &of_generator);
+    if (of_generator)
+        *wall = (struct limit_wall){.limit = LIMIT_UNKNOWN};
+    wall_groups_close(naming->groups);
     free(naming);
     return known;
 }

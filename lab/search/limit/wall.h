@@ -16,6 +16,10 @@ bool limit_wall_find(struct limit_bench *bench, const struct limit_changes *befo
                      uint64_t breaks_at, bool is_first, struct limit_wall *wall,
                      bool *of_generator);
 
+/* The same for a load that failed only in a longer run or with another seed, as `retest` did. */
+bool limit_wall_find_for_retest(struct limit_bench *bench, const struct limit_step *retest,
+                                struct limit_wall *wall);
+
 /* Fills went_back, recovers_at, recovers_after_ns and cured, from result->limit. */
 bool limit_back_find(struct limit_bench *bench, const struct limit_changes *changes,
                      struct limit_result *result);

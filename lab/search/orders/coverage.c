@@ -36,6 +36,7 @@ static void inspect_reached_route(struct race_coverage *coverage, struct route_c
     const struct race_request *requests = run->race->requests;
     struct race_scope *scope = &coverage->scope;
     text_add(&TEXT(route->name), component_at(world, code->route)->name);
+    route->lines = (uint32_t)((UINT64_C(1) << code->line_count) - 1);
     route->writes =
         route_facts_list_writes(code, route_facts_get_code(world, requests[!side].route));
     coverage->has_private_terms |=
@@ -49,7 +50,7 @@ static void inspect_reached_route(struct race_coverage *coverage, struct route_c
         (writes_later || route_facts_can_interleave(code)))
         keep_first_gap(&scope->gaps[RACE_GAP_CALLED_ROUTE], side, route->name, 0);
     for (unsigned i = 0; !scope->warning.id && i < code->line_count; i++)
-        if (loaded_entity_find_warning(world, code, i, &scope->warning))
+        if (loaded_entity_find_warning(world, event->process, code, i, &scope->warning))
             text_add(&TEXT(scope->warned_route), route->name);
 }
 
@@ -96,7 +97,12 @@ void coverage_record_event(struct race_coverage *coverage, const struct race_run
         return;
     const bool in_handler = (event->flags & REQUEST_EVENT_CAUGHT) != 0;
     const struct route_step *step = definition_step(code, 2 * line + in_handler);
+    if (event->kind <= REQUEST_STEP_FAILED)
+        route->started_lines |= 1u << line;
     if (event->kind == REQUEST_STEP_STARTED) {
+        coverage->scope.has_untested_deadline |=
+            run->race->has_no_stalls &&
+            (step_has(step, OPTION_LEASE) || step_option(step, OPTION_WAIT, 0) != 0);
         /* The request that starts first gets the lower id, so only one of the cases is listed. */
         if (step_is_sql(step) && (event->flags & REQUEST_EVENT_HAS_KEY) &&
             (run->order[0] == 'a' || !run->race->requests[0].client))
@@ -117,23 +123,6 @@ void coverage_record_event(struct race_coverage *coverage, const struct race_run
 
 /* --- Orders ----------------------------------------------------------------------------------- */
 
-/* A move may have edited the route, but a request keeps the code with which it started. */
-static const struct route_line *get_played_line(const struct race_run *run,
-                                                const struct order_step *step)
-{
-    const struct world *world = session_variant(run->race->start, 0)->world;
-    const struct route_definition *code =
-        route_facts_get_code(world, run->race->requests[step->side].route);
-    return &code->lines[step->line < code->line_count ? step->line : 0];
-}
-
-static const struct route_step *get_played_step(const struct race_run *run,
-                                                const struct order_step *step)
-{
-    const struct route_line *line = get_played_line(run, step);
-    return step->in_handler ? &line->handler : &line->step;
-}
-
 static bool counts_only_own_rows(const struct route_step *step)
 {
     const struct route_expression *where = &step->where;
@@ -146,7 +135,8 @@ static bool counts_only_own_rows(const struct route_step *step)
 static bool steps_conflict(const struct race_run *run, const struct order_step *write,
                            const struct order_step *other)
 {
-    const struct route_step *a = get_played_step(run, write), *b = get_played_step(run, other);
+    const struct route_step *a = race_get_played_step(run, write),
+                            *b = race_get_played_step(run, other);
     if (a->type == STEP_CALL || a->type == STEP_PUBLISH)
         return true;
     if (!step_has_trait(a->type, TRAIT_WRITES) || a->name != b->name ||
@@ -166,20 +156,30 @@ static bool has_step_run(const struct order_step *step)
            (step->status == ORDER_STEP_DONE || step->status == ORDER_STEP_FAILED);
 }
 
-static bool order_has_conflict(const struct race_run *run)
+static bool has_step_taken_effect(const struct race_run *run, const struct order_step *step)
+{
+    return step->status == ORDER_STEP_DONE &&
+           (step->result != 0 || !step_counts_its_changes(race_get_played_step(run, step)));
+}
+
+static void record_conflicts(struct race_coverage *coverage, const struct race_run *run)
 {
     const struct order_step *end = run->steps + run->move_count;
-    for (const struct order_step *a = run->steps; a < end; a++)
-        for (const struct order_step *b = run->steps; b < end && has_step_run(a); b++)
-            if (has_step_run(b) && a->side != b->side && steps_conflict(run, a, b))
-                return true;
-    return false;
+    for (const struct order_step *a = run->steps; a < end && !coverage->has_effective_conflict;
+         a++) {
+        for (const struct order_step *b = run->steps; b < end && has_step_run(a); b++) {
+            if (!has_step_run(b) || a->side == b->side || !steps_conflict(run, a, b))
+                continue;
+            coverage->has_conflict = true;
+            coverage->has_effective_conflict |= has_step_taken_effect(run, a);
+        }
+    }
 }
 
 /* A `throw` without a condition stages a rollback, and a retry is meant to be turned away. */
 static bool is_failure_intended(const struct race_run *run, const struct order_step *step)
 {
-    const struct route_line *line = get_played_line(run, step);
+    const struct route_line *line = race_get_played_line(run, step);
     const name_id error = name_lookup(race_get_world(run), run->sides[step->side].outcome);
     if (run->race->requests[step->side].is_retry)
         return error != NAME_REFUSED && error != NAME_TIMEOUT;
@@ -214,12 +214,37 @@ void coverage_record_order(struct race_coverage *coverage, const struct race_run
 {
     for (int side = 0; side < RACE_SIDES; side++)
         record_request_end(coverage, run, side);
-    coverage->has_conflict = coverage->has_conflict || order_has_conflict(run);
+    record_conflicts(coverage, run);
     coverage->has_two_processes |=
         run->sides[0].run.process != run->sides[1].run.process && !race_has_played_fault(run);
 }
 
 /* --- The whole search ------------------------------------------------------------------------- */
+
+static bool has_effective_write(const struct request_coverage *request)
+{
+    for (unsigned slot = 0; slot < ROUTES_MAX; slot++)
+        if (request->routes[slot].writes & request->routes[slot].effective_writes)
+            return true;
+    return false;
+}
+
+static void list_unreached_lines(struct race_coverage *coverage)
+{
+    struct race_scope *scope = &coverage->scope;
+    for (unsigned slot = 0; slot < ROUTES_MAX && scope->unreached_count < RACE_LISTED_ROUTES;
+         slot++) {
+        const struct route_coverage *a = &coverage->requests[0].routes[slot],
+                                    *b = &coverage->requests[1].routes[slot];
+        const uint32_t lines = (a->lines | b->lines) & ~(a->started_lines | b->started_lines);
+        if (!lines)
+            continue;
+        struct unreached_lines *unreached = &scope->unreached[scope->unreached_count++];
+        text_add(&TEXT(unreached->route), a->name[0] ? a->name : b->name);
+        unreached->lines = lines;
+        scope->has_unreached_write |= (lines & (a->writes | b->writes)) != 0;
+    }
+}
 
 static void find_gaps_of_request(struct race_coverage *coverage, const struct race *race, int side)
 {
@@ -236,9 +261,13 @@ static void find_gaps_of_request(struct race_coverage *coverage, const struct ra
             gaps[RACE_GAP_ALWAYS_FAILS] = request->failure;
         return;
     }
+    /* One set of data cannot take both sides of a branch.  The race was still tested if the request
+     * wrote something, and a write of one request changed what the other one uses. */
+    const bool was_tested = coverage->has_effective_conflict && has_effective_write(request);
     for (unsigned slot = 0; slot < ROUTES_MAX; slot++) {
         const struct route_coverage *route = &request->routes[slot];
-        const uint32_t missing = route->writes & ~route->effective_writes;
+        const uint32_t missing = route->writes & ~route->effective_writes &
+                                 (was_tested ? route->started_lines : route->lines);
         if (missing)
             keep_first_gap(&gaps[RACE_GAP_WRITE_NOT_RUN], side, route->name,
                            (unsigned)__builtin_ctz(missing));
@@ -253,6 +282,7 @@ void coverage_finish(struct race_coverage *coverage, const struct race *race, bo
         return;
     for (int side = 0; side < RACE_SIDES; side++)
         find_gaps_of_request(coverage, race, side);
+    list_unreached_lines(coverage);
     if (!coverage->has_two_processes &&
         (race->requests[0].has_server_choice || race->requests[1].has_server_choice))
         gaps[RACE_GAP_ONE_SERVER] = coverage->local_lock;

@@ -11,13 +11,14 @@ struct race_coverage {
     struct request_coverage {
         /* The request's own route and those that it reaches, by their `slot`. */
         struct route_coverage {
-            char name[NAME_BYTES];             /* It is empty until the route has run. */
-            uint32_t writes, effective_writes; /* A bit for each line. */
+            char name[NAME_BYTES]; /* It is empty until the route has run. */
+            /* These have a bit for each line. */
+            uint32_t lines, started_lines, writes, effective_writes;
         } routes[ROUTES_MAX];
         bool has_started, has_ended_as_intended;
         struct race_gap failure;
     } requests[RACE_SIDES];
-    bool has_success, has_conflict, has_private_terms, has_two_processes;
+    bool has_success, has_conflict, has_effective_conflict, has_private_terms, has_two_processes;
     struct race_gap local_lock;
 };
 

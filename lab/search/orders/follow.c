@@ -6,6 +6,7 @@
 
 #include "lab/search/orders/coverage.h"
 #include "lab/search/orders/route_facts.h"
+#include "lab/search/orders/stall.h"
 #include "sim/engine/minmax.h"
 #include "sim/engine/names.h"
 #include "sim/ledger/request_user.h"
@@ -89,6 +90,7 @@ void race_record_event(void *user, const struct world *world, const struct reque
             run->met_timeout_deadlock = true;
         if (!side->run.origin.run || event->origin.run != side->run.origin.run)
             continue;
+        stall_record_event(run, i, event);
         if (event->kind == REQUEST_STEP_FAILED && side->step >= 0)
             record_request_error(run, i, event->name);
         if (event->kind == REQUEST_RUN_ENDED) {

@@ -7,6 +7,7 @@
 
 #include "lab/base/files/alloc.h"
 #include "lab/search/orders/coverage.h"
+#include "lab/search/orders/stall.h"
 
 #define FIRST_CAPACITY 64
 
@@ -19,6 +20,7 @@ struct order_search {
     uint32_t prefix_count, capacity, next;
     uint64_t *signatures; /* An open hash set with twice `capacity` slots, in which 0 is free. */
     bool has_gaps;        /* An order was left out, or was too long. */
+    bool has_harmful_deadlock;
     struct order_counts counts;
     struct race_coverage coverage;
     struct race_run run;
@@ -91,7 +93,7 @@ static void play_default_moves(struct order_search *search)
         if (run->move_count && run->order[run->move_count - 1] == 'b' && strchr(letters, 'b'))
             move = 'b';
         for (const char *other = letters; *other; other++)
-            if (*other != move)
+            if (*other != move && !(*other == RACE_STALL && stall_is_redundant(run)))
                 queue_execution_order_prefix(search, run->order, *other);
         race_play_move(run, move);
     }
@@ -123,6 +125,8 @@ static void count_execution_order_outcome(struct order_search *search)
     if (run->outcome == ORDER_ERROR || run->outcome == ORDER_TOO_LONG)
         return;
     coverage_record_order(&search->coverage, run);
+    search->has_harmful_deadlock |=
+        run->outcome == ORDER_DEADLOCK && !race_has_harmless_deadlock(run);
     if (run->outcome == ORDER_BROKEN || run->outcome == ORDER_DEADLOCK)
         keep_execution_order_if_shortest(run->outcome == ORDER_BROKEN ? counts->shortest_broken
                                                                       : counts->shortest_deadlock,
@@ -143,9 +147,12 @@ static void decide_search_verdict(struct order_search *search)
     counts->is_complete = !search->has_gaps;
     coverage_finish(&search->coverage, search->race, counts->is_complete);
     counts->scope = search->coverage.scope;
+    const bool is_covered = verdict_find_first_gap(&counts->scope) == RACE_GAP_KINDS;
+    counts->needs_only_retry =
+        counts->deadlocks && !counts->broken && !search->has_harmful_deadlock && is_covered;
     if (counts->broken || counts->deadlocks)
         counts->verdict = RACE_UNSAFE;
-    else if (verdict_find_first_gap(&counts->scope) != RACE_GAP_KINDS)
+    else if (!is_covered)
         counts->verdict = RACE_INCONCLUSIVE;
     else
         counts->verdict = RACE_SAFE;

@@ -17,6 +17,8 @@ struct order_counts {
     uint32_t broken, deadlocks;
     bool is_complete;          /* It has played every order. */
     enum race_verdict verdict; /* This and `scope` are set when the search is over. */
+    /* The verdict is "unsafe" only for deadlocks that the database ends with the data intact. */
+    bool needs_only_retry;
     struct race_scope scope;
     /* The shortest of each kind, and among those the one that changes requests least often. */
     char shortest_broken[ORDER_BYTES], shortest_deadlock[ORDER_BYTES];

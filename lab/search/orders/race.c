@@ -6,6 +6,8 @@
 
 #include "lab/base/errors.h"
 #include "lab/search/orders/follow.h"
+#include "lab/search/orders/route_facts.h"
+#include "lab/search/orders/stall.h"
 #include "sim/engine/names.h"
 #include "sim/engine/hash.h"
 
@@ -19,6 +21,23 @@ const struct race_move *race_find_move(const struct race *race, char key)
         if (race->moves[i].key == key)
             return &race->moves[i];
     return NULL;
+}
+
+/* A move may have edited the route, but a request keeps the code with which it started. */
+const struct route_line *race_get_played_line(const struct race_run *run,
+                                              const struct order_step *step)
+{
+    const struct world *world = session_variant(run->race->start, 0)->world;
+    const struct route_definition *code =
+        route_facts_get_code(world, run->race->requests[step->side].route);
+    return &code->lines[step->line < code->line_count ? step->line : 0];
+}
+
+const struct route_step *race_get_played_step(const struct race_run *run,
+                                              const struct order_step *step)
+{
+    const struct route_line *line = race_get_played_line(run, step);
+    return step->in_handler ? &line->handler : &line->step;
 }
 
 bool race_has_played_fault(const struct race_run *run)
@@ -71,6 +90,8 @@ void race_list_moves(const struct race_run *run, char letters[RACE_CHOICES + 1])
     for (int i = 0; run->outcome == ORDER_UNFINISHED && i < run->race->move_count; i++)
         if (can_make_move(run, &run->race->moves[i]))
             letters[count++] = run->race->moves[i].key;
+    if (run->outcome == ORDER_UNFINISHED && stall_find_deadline(run))
+        letters[count++] = RACE_STALL;
     letters[count] = 0;
 }
 
@@ -86,6 +107,12 @@ bool race_allows_move(const struct race_run *run, char letter)
 static bool is_any_request_waiting(const struct race_run *run)
 {
     return run->sides[0].step >= 0 || run->sides[1].step >= 0;
+}
+
+bool race_has_harmless_deadlock(const struct race_run *run)
+{
+    return run->outcome == ORDER_DEADLOCK && run->met_deadlock && !run->met_timeout_deadlock &&
+           !run->broken && !is_any_request_waiting(run);
 }
 
 static void check_invariants(struct race_run *run)
@@ -136,6 +163,10 @@ static void decide_execution_order_outcome(struct race_run *run)
     memcpy(run->sides, sides, sizeof sides);
     if (run->outcome != ORDER_ERROR)
         check_invariants(run);
+    /* An invariant such as `stock.sum == 8` assumes that both requests do their work.  If one gave
+     * up, the other ran alone, and nothing raced. */
+    if (stall_find_request_that_gave_up(run) != RACE_NO_SIDE)
+        run->broken = 0;
     if (run->outcome != ORDER_ERROR)
         run->outcome = classify_finished_order(run);
 }
@@ -269,16 +300,21 @@ void race_play_move(struct race_run *run, char letter)
     assert(race_allows_move(run, letter));
     assert(run->move_count < ORDER_MAX_MOVES);
     struct order_step *step = &run->steps[run->move_count];
-    *step =
-        (struct order_step){.side = side, .status = move ? ORDER_STEP_DONE : ORDER_STEP_UNDER_WAY};
-    run->order[run->move_count++] = letter;
-    if (move) {
-        race_finish_step(run, run->move_count - 1);
-        run_move_commands(run, move);
-    } else {
-        start_request_line(run, side, step);
+    uint64_t wait_ns = move ? move->wait_ns : 0;
+    *step = (struct order_step){
+        .side = side, .status = side == RACE_NO_SIDE ? ORDER_STEP_DONE : ORDER_STEP_UNDER_WAY};
+    if (letter == RACE_STALL) {
+        step->stall = *stall_find_deadline(run);
+        wait_ns = step->stall.time_ns - session_now(run->session);
     }
-    finish_move(run, side, move ? move->wait_ns : 0);
+    run->order[run->move_count++] = letter;
+    if (side == RACE_NO_SIDE)
+        race_finish_step(run, run->move_count - 1);
+    else
+        start_request_line(run, side, step);
+    if (move)
+        run_move_commands(run, move);
+    finish_move(run, side, wait_ns);
 }
 
 int race_play_execution_order(struct race_run *run, const char *order)

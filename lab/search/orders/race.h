@@ -1,21 +1,24 @@
 /*
  * A race: two requests whose lines run one at a time, in an order that a learner or a search picks.
  *
- * An order is a string with one letter for each move: `a` or `b` for that request's next line, or
- * the key of another move. The lines run in the simulator. After each move, the clock goes on only
- * until both requests are held before a line, wait for each other or have ended.
+ * An order is a string with one letter for each move: `a` or `b` for that request's next line,
+ * RACE_STALL (stall.h), or the key of another move. The lines run in the simulator. After each
+ * move, the clock goes on only until both requests are held before a line, wait for each other or
+ * have ended.
  */
 #ifndef LAB_SEARCH_ORDERS_RACE_H
 #define LAB_SEARCH_ORDERS_RACE_H
 
 #include "lab/session/session.h"
 #include "sim/ledger/anomalies.h"
+#include "sim/route/definition.h"
 #include "sim/route/hold.h"
 
 #define RACE_SIDES      2
 #define RACE_MOVES      12 /* Besides the two requests' lines. */
 #define RACE_INVARIANTS 4
-#define RACE_CHOICES    (RACE_SIDES + RACE_MOVES)
+#define RACE_CHOICES    (RACE_SIDES + RACE_MOVES + 1)
+#define RACE_STALL      'W' /* No action can have this key, because it is uppercase. */
 #define ORDER_MAX_MOVES 120
 #define ORDER_BYTES     (ORDER_MAX_MOVES + 1)
 #define RACE_NO_SIDE    (-1)
@@ -49,6 +52,7 @@ struct race {
     } invariants[RACE_INVARIANTS];
     int invariant_count;
     uint64_t settle_ns; /* Everything runs freely for so long before the invariants are checked. */
+    bool has_no_stalls;
 };
 
 enum order_step_status {
@@ -59,7 +63,14 @@ enum order_step_status {
     ORDER_STEP_INTERRUPTED /* Its process died, or the request never reached it. */
 };
 
-/* What one move of an order did. Only `status` is set for a move that is no line. */
+/* When a wait for a lock runs out, or a fixed lease expires. */
+struct lock_deadline {
+    uint64_t time_ns;     /* 0 if there is none. */
+    int side, move_count; /* The order had so many moves when the deadline was set. */
+    bool is_lease;
+};
+
+/* What one move of an order did. Only `status` and `stall` are set for a move that is no line. */
 struct order_step {
     int side;
     uint8_t line;
@@ -71,6 +82,7 @@ struct order_step {
     bool has_key, has_operand, has_result; /* A finished step without a result gave nil. */
     int64_t key, operand, result;
     char error[NAME_BYTES];
+    struct lock_deadline stall; /* The deadline that a stall has reached. */
 };
 
 enum side_state { SIDE_UNSENT, SIDE_ARRIVING, SIDE_READY, SIDE_BUSY, SIDE_BLOCKED, SIDE_ENDED };
@@ -85,6 +97,7 @@ struct race_side {
     int failed_step;          /* The index of its last move that had an error. */
     bool has_failed;          /* It has ended, and its outcome is an error. */
     bool has_timed_out_in_deadlock;
+    struct lock_deadline deadlines[ROUTE_LINES_MAX]; /* By the line of the lock. */
 };
 
 enum order_outcome {
@@ -135,6 +148,12 @@ int race_play_execution_order(struct race_run *run, const char *order);
 uint64_t race_hash_execution_order(const struct race_run *run);
 
 const struct race_move *race_find_move(const struct race *race, char key); /* Or NULL. */
+const struct route_line *race_get_played_line(const struct race_run *run,
+                                              const struct order_step *step);
+const struct route_step *race_get_played_step(const struct race_run *run,
+                                              const struct order_step *step);
+/* Returns true if the database ended the order's deadlock by itself, and the invariants hold. */
+bool race_has_harmless_deadlock(const struct race_run *run);
 
 /* Returns true if the order has a move other than the requests' lines. */
 bool race_has_played_fault(const struct race_run *run);

@@ -25,7 +25,7 @@ int route_facts_find_term(const struct route_definition *code, enum term_type ty
     return -1;
 }
 
-static bool step_may_write(const struct route_step *step)
+bool route_facts_may_write(const struct route_step *step)
 {
     return step_has_trait(step->type, TRAIT_WRITES) || step->type == STEP_CALL;
 }
@@ -35,7 +35,7 @@ bool route_facts_can_interleave(const struct route_definition *code)
     unsigned accesses = 0;
     for (unsigned i = 0; i < 2 * code->line_count; i++) {
         const struct route_step *step = definition_step(code, i);
-        accesses += step_may_write(step) || step_has_trait(step->type, TRAIT_READS) ||
+        accesses += route_facts_may_write(step) || step_has_trait(step->type, TRAIT_READS) ||
                     step->type == STEP_LOCK;
     }
     return accesses > 1;
@@ -65,7 +65,7 @@ uint32_t route_facts_list_writes(const struct route_definition *code,
 {
     uint32_t lines = 0;
     for (unsigned i = 0; i < code->line_count; i++)
-        if (step_may_write(&code->lines[i].step) &&
+        if (route_facts_may_write(&code->lines[i].step) &&
             !is_fill_beside_write_through(&code->lines[i].step, code, rival))
             lines |= 1u << i;
     return lines;
@@ -76,7 +76,8 @@ static bool is_written_by_any_route(const struct world *world, name_id name)
     for (uint32_t route = 0; (route = component_next(world, route, KIND_ROUTE)) != 0;) {
         const struct route_definition *code = route_facts_get_code(world, route);
         for (unsigned i = 0; i < 2 * code->line_count; i++)
-            if (step_may_write(definition_step(code, i)) && definition_step(code, i)->name == name)
+            if (route_facts_may_write(definition_step(code, i)) &&
+                definition_step(code, i)->name == name)
                 return true;
     }
     return false;

@@ -8,6 +8,7 @@ const struct route_definition *route_facts_get_code(const struct world *world, u
 /* Returns the first line that has such a term, or -1. random(1) is a constant and does not count.
  */
 int route_facts_find_term(const struct route_definition *code, enum term_type type);
+bool route_facts_may_write(const struct route_step *step);
 /* Returns true if another request could see or change shared data between two of its steps. */
 bool route_facts_can_interleave(const struct route_definition *code);
 /* Returns a bit for each line that writes or calls, and that a search therefore has to exercise.

@@ -89,3 +89,24 @@ void verdict_append_gap(struct text *to, const struct race_scope *scope, enum ra
     TEXT_TEMPLATE(to, race_gap_texts[kind].text.in[language], gap->side ? "B" : "A",
                   GROUPED(gap->line + 1), gap->route, gap->error);
 }
+
+void verdict_append_unreached_lines(struct text *to, const struct race_scope *scope,
+                                    enum language language)
+{
+    static const struct words one = {{"Line {0} of {1} never ran with this data.",
+                                      "이 데이터로는 {1} {0}번 줄이 한 번도 실행되지 않았습니다."}},
+                              many = {
+                                  {"Lines {0} of {1} never ran with this data.",
+                                   "이 데이터로는 {1} {0}번 줄이 한 번도 실행되지 않았습니다."}};
+    for (int i = 0; i < scope->unreached_count; i++) {
+        const uint32_t lines = scope->unreached[i].lines;
+        char numbers[4 * ROUTE_LINES_MAX] = "";
+        struct text list = TEXT(numbers);
+        for (unsigned line = 0; line < ROUTE_LINES_MAX; line++)
+            if (lines >> line & 1)
+                text_printf(&list, "%s%u", list.used ? ", " : "", line + 1);
+        text_add(to, to->used ? " " : "");
+        TEXT_TEMPLATE(to, (lines & (lines - 1) ? many : one).in[language], numbers,
+                      scope->unreached[i].route);
+    }
+}

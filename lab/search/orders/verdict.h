@@ -4,7 +4,8 @@
 
 #include "lab/search/orders/race.h"
 
-#define RACE_LISTED_ROWS 4
+#define RACE_LISTED_ROWS   4
+#define RACE_LISTED_ROUTES 4
 
 enum race_verdict { RACE_INCONCLUSIVE, RACE_UNSAFE, RACE_SAFE };
 
@@ -48,6 +49,13 @@ struct race_scope {
     struct race_gap gaps[RACE_GAP_KINDS]; /* The first of each kind. */
     struct error warning;                 /* It does not change the verdict. `id` may be NULL. */
     char warned_route[NAME_BYTES];
+    struct unreached_lines {
+        char route[NAME_BYTES];
+        uint32_t lines; /* A bit for each line that neither request ran in any order. */
+    } unreached[RACE_LISTED_ROUTES];
+    int unreached_count;
+    bool has_unreached_write;
+    bool has_untested_deadline; /* The code has a `wait=` or a `lease=`, but stalls are off. */
 };
 
 /* The English word is also the value in JSON. */
@@ -58,5 +66,8 @@ const char *verdict_get_gap_name(enum race_gap_kind kind);
 /* Appends complete sentences that say what was left out, and what to do about it. */
 void verdict_append_gap(struct text *to, const struct race_scope *scope, enum race_gap_kind kind,
                         enum language language);
+/* Appends a sentence for each route that has lines which never ran. */
+void verdict_append_unreached_lines(struct text *to, const struct race_scope *scope,
+                                    enum language language);
 
 #endif

@@ -14,6 +14,20 @@ static bool has_requests_left(const struct world *world, uint32_t id, const stru
             server_stack_is_tomcat(parameter_get(world, id, SERVER_STACK)));
 }
 
+/* Http11Processor.statusDropsConnection lists these, because the request may not have been read. */
+static bool status_drops_connection(const struct world *world, uint32_t id, const struct channel *s,
+                                    uint32_t status)
+{
+    static const uint16_t statuses[] = {400, 408, 411, 413, 414, 500, 501, 503};
+    if (status < 400 || (s->flags & CHANNEL_STREAMS) != 0 ||
+        !server_stack_is_tomcat(parameter_get(world, id, SERVER_STACK)))
+        return false;
+    for (size_t i = 0; i < sizeof statuses / sizeof *statuses; i++)
+        if (status == statuses[i])
+            return true;
+    return false;
+}
+
 /* Which of the connection's ends is it?  The request's word, and the server's own limits. */
 static bool persists(const struct world *world, uint32_t id, const struct channel *s,
                      const struct job *j, enum http_version version)
@@ -64,7 +78,8 @@ COLD static void answer_in_pieces(struct world *world, uint32_t id, uint32_t job
     enum http_version version =
         http_common((enum http_version)(j->flags & HTTP_VERSION_BITS),
                     (enum http_version)parameter_get(world, id, SERVER_HTTP));
-    bool open = status == 101 || persists(world, id, s, j, version);
+    bool open = status == 101 || (persists(world, id, s, j, version) &&
+                                  !status_drops_connection(world, id, s, status));
     j->state = JOB_WRITES;
     j->status = (uint16_t)status;
     const bool is_scrape =

@@ -5,10 +5,13 @@
  * kernel.  h2 takes all.  keepalive_timeout is the same for all, so those that idle stand in the
  * order in which they began to, and one timer waits for the first.
  */
+#include "sim/engine/minmax.h"
 #include "sim/server/server_state.h"
 
 /* nginx client_header_timeout: without keep-alive only who has not asked yet can idle. */
-#define FIRST_REQUEST_NS (60 * SECOND_NS)
+#define FIRST_REQUEST_NS     (60 * SECOND_NS)
+#define TOMCAT_HTTP1_IDLE_NS (60 * SECOND_NS)
+#define TOMCAT_HTTP2_IDLE_NS (20 * SECOND_NS) /* Http2Protocol's keepAliveTimeout */
 
 /* --- the idle ------------------------------------------------------------------------------- */
 
@@ -18,8 +21,10 @@ void channel_busy(struct world *world, uint32_t id, uint32_t channel)
     struct channel *s = channel_at(world, v, channel);
     if ((s->flags & CHANNEL_IDLE) == 0)
         return;
-    row_list_take_out(channel_links(world, v), &v->idle, channel);
-    s->flags = (uint16_t)(s->flags & ~CHANNEL_IDLE);
+    row_list_take_out(channel_links(world, v),
+                      (s->flags & CHANNEL_IDLE_STREAMS) != 0 ? &v->idle_streams : &v->idle,
+                      channel);
+    s->flags = (uint16_t)(s->flags & ~(CHANNEL_IDLE | CHANNEL_IDLE_STREAMS));
 }
 
 void channel_idle(struct world *world, uint32_t id, uint32_t channel)
@@ -29,25 +34,40 @@ void channel_idle(struct world *world, uint32_t id, uint32_t channel)
     if ((s->flags & CHANNEL_IDLE) != 0)
         channel_busy(world, id, channel);
     s->since_ns = world->now_ns;
-    s->flags = (uint16_t)(s->flags | CHANNEL_IDLE);
-    row_list_put_last(channel_links(world, v), &v->idle, channel);
+    const bool has_streams = (s->flags & CHANNEL_STREAMS) != 0;
+    s->flags = (uint16_t)(s->flags | CHANNEL_IDLE | (has_streams ? CHANNEL_IDLE_STREAMS : 0));
+    row_list_put_last(channel_links(world, v), has_streams ? &v->idle_streams : &v->idle, channel);
 }
 
-static uint64_t idle_limit(const struct world *world, uint32_t id)
+/* Spring's server.tomcat.keep-alive-timeout replaces the defaults of both protocols.  The preset of
+ * Tomcat sets 60 s, so that value stands for a file without the property. */
+static uint64_t idle_limit(const struct world *world, uint32_t id, const struct channel *s)
 {
     uint64_t limit_ns = parameter_get(world, id, SERVER_KEEPALIVE_TIMEOUT);
+    if ((s->flags & CHANNEL_IDLE_STREAMS) != 0 &&
+        server_stack_is_tomcat(parameter_get(world, id, SERVER_STACK)) &&
+        limit_ns == TOMCAT_HTTP1_IDLE_NS)
+        return TOMCAT_HTTP2_IDLE_NS;
     return limit_ns != 0 ? limit_ns : FIRST_REQUEST_NS;
+}
+
+/* Returns when the first connection of the list times out, or TIME_NEVER. */
+static uint64_t idle_deadline(struct world *world, uint32_t id, const struct row_list *list)
+{
+    if (list->first == 0)
+        return TIME_NEVER;
+    const struct channel *s = channel_at(world, server_of(world, id), list->first);
+    const uint64_t limit_ns = idle_limit(world, id, s);
+    return limit_ns == TIME_NEVER ? TIME_NEVER : s->since_ns + limit_ns;
 }
 
 COLD void idle_arm(struct world *world, uint32_t id)
 {
     static const struct payload nothing;
     struct server *v = server_of(world, id);
-    uint64_t due_ns = ping_due(world, id);
-    if (v->idle.first != 0 && idle_limit(world, id) != TIME_NEVER) {
-        uint64_t idle_ns = channel_at(world, v, v->idle.first)->since_ns + idle_limit(world, id);
-        due_ns = idle_ns < due_ns ? idle_ns : due_ns;
-    }
+    uint64_t due_ns =
+        min_u64(ping_due(world, id), min_u64(idle_deadline(world, id, &v->idle),
+                                             idle_deadline(world, id, &v->idle_streams)));
     if (due_ns == TIME_NEVER)
         return; /* a timer that still waits finds nothing to do */
     if (due_ns < world->now_ns)
@@ -147,17 +167,19 @@ void channel_job_over(struct world *world, uint32_t id, uint32_t channel)
     }
 }
 
+static void idle_close_expired(struct world *world, uint32_t id, const struct row_list *list)
+{
+    while (idle_deadline(world, id, list) <= world->now_ns) {
+        const struct channel *s = channel_at(world, server_of(world, id), list->first);
+        trace(world, id, TRACE_IDLE_CLOSED, socket_peer(world, s->socket, id), 0);
+        channel_close(world, id, list->first);
+    }
+}
+
 void idle_time_out(struct world *world, uint32_t id)
 {
-    struct server *v = server_of(world, id);
-    uint64_t limit_ns = idle_limit(world, id);
-    while (v->idle.first != 0) {
-        struct channel *s = channel_at(world, v, v->idle.first);
-        if (world->now_ns - s->since_ns < limit_ns)
-            return;
-        trace(world, id, TRACE_IDLE_CLOSED, socket_peer(world, s->socket, id), 0);
-        channel_close(world, id, v->idle.first);
-    }
+    idle_close_expired(world, id, &server_of(world, id)->idle);
+    idle_close_expired(world, id, &server_of(world, id)->idle_streams);
 }
 
 /* --- what comes ----------------------------------------------------------------------------- */

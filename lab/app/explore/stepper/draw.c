@@ -117,7 +117,7 @@ static bool should_hide_main_button(const struct explore *explore, const struct 
     for (int i = 0; i < stepper->race.move_count; i++)
         if (race_allows_move(&stepper->run, stepper->race.moves[i].key))
             return true;
-    return false;
+    return race_allows_move(&stepper->run, RACE_STALL);
 }
 
 /* A button without room is left out. Its key is in the help, or in a phone's menu. */

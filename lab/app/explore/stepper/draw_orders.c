@@ -45,8 +45,10 @@ static void build_execution_orders_table(struct orders_table *table, const struc
             row->counts.orders > table->max_orders ? row->counts.orders : table->max_orders;
         table->has_stopped |= row->is_done && !row->counts.is_complete && !row->counts.error.id;
         has_deadlocks |= row->counts.deadlocks > 0;
-        if (order_row_is_inconclusive(row))
-            verdict_columns = ui_width(verdict_get_word(RACE_INCONCLUSIVE, model->language));
+        if (order_row_has_verdict(row))
+            verdict_columns =
+                ui_max(verdict_columns,
+                       ui_width(stepper_get_verdict_label(&row->counts, model->language)));
     }
     if (!canvas->phone) {
         table->verdict_start = end - verdict_columns;
@@ -98,6 +100,9 @@ static void draw_execution_orders_table_row(const struct orders_table *table, st
     char share[EXPLORE_LABEL_BYTES] = "";
     if (row && row->counts.error.id)
         text_add(&TEXT(share), tr(language, "error", "오류"));
+    else if (row && row->counts.needs_only_retry && !table->verdict_start)
+        text_printf(&TEXT(share), UI_WARN_BOLD("%s"),
+                    tr(language, "safe with a retry", "재시도하면 안전"));
     else if (row && row->counts.deadlocks && !row->counts.broken && !table->deadlock_end)
         text_printf(&TEXT(share), UI_WARN_BOLD("%s"), get_deadlock_heading(language));
     else if (order_row_is_inconclusive(row) && !table->verdict_start)
@@ -119,8 +124,9 @@ static void draw_execution_orders_table_row(const struct orders_table *table, st
     ui_text_ellipsis(canvas, line.row, line.column + LABEL_INDENT, start - 1,
                      is_selected ? STYLE_STRONG : STYLE_TEXT, table->labels[index]);
     if (table->verdict_start && order_row_has_verdict(row))
-        ui_text(canvas, line.row, table->verdict_start, 0, verdict_styles[row->counts.verdict],
-                verdict_get_word(row->counts.verdict, language));
+        ui_text(canvas, line.row, table->verdict_start, 0,
+                row->counts.needs_only_retry ? STYLE_WARN : verdict_styles[row->counts.verdict],
+                stepper_get_verdict_label(&row->counts, language));
     if (!row || !row->counts.orders || row->counts.error.id)
         return;
     draw_execution_order_outcome_dots(table, canvas, line.row, &row->counts);

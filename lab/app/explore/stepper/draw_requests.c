@@ -4,7 +4,7 @@
 #include "lab/app/explore/stepper/stepper.h"
 #include "lab/app/view/page.h"
 
-#define MARK_COLUMNS    2
+#define MARK_COLUMNS    3
 #define RESULT_COLUMNS  6
 #define WRAP_INDENT     2
 #define MIDDLE_COLUMNS  18
@@ -93,7 +93,9 @@ static int draw_code_line(struct canvas *canvas, struct rect area, int row,
             continue;
         text_add_bytes(&TEXT(text), line->text + start, ends[i] - start);
         if (i == 0)
-            ui_text(canvas, row, area.column, 0, looks[line->mark].mark, looks[line->mark].glyph);
+            ui_right(canvas, row, area.column + MARK_COLUMNS - (line->step_number < 100),
+                     looks[line->mark].mark,
+                     line->step_number ? GROUPED(line->step_number) : looks[line->mark].glyph);
         int column = ui_text(canvas, row + i, area.column + MARK_COLUMNS + (i ? WRAP_INDENT : 0),
                              end, looks[line->mark].text, text);
         if (i + 1 == count)

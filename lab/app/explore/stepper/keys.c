@@ -4,6 +4,7 @@
 #include "lab/app/code/editor.h"
 #include "lab/app/explore/stepper/stepper.h"
 #include "lab/app/input/keys.h"
+#include "lab/search/orders/stall.h"
 
 static struct stepper *get_stepper(const struct model *model)
 {
@@ -15,6 +16,11 @@ static struct stepper *get_stepper(const struct model *model)
 static bool is_move_allowed(const struct model *model, char letter)
 {
     return !get_stepper(model)->error.id && race_allows_move(&get_stepper(model)->run, letter);
+}
+
+static bool can_stall(const struct model *model)
+{
+    return is_move_allowed(model, RACE_STALL);
 }
 
 static void run_next_request_line(struct model *model, int side)
@@ -204,13 +210,19 @@ int stepper_list_buttons(const struct model *model, struct ui_button buttons[STE
     const struct explore *explore = explore_get_state(model);
     const enum language language = model->language;
     int count = 0;
+    const bool shows_moves = !explore->stepper->script[0] &&
+                             !(can_switch_to_table(model) && explore->stepper->shows_orders);
     for (int i = 0; i < explore->experiment->action_count; i++) {
         const struct experiment_action *action = &explore->experiment->actions[i];
-        if (is_move_allowed(model, action->key[0]) && !explore->stepper->script[0] &&
-            !(can_switch_to_table(model) && explore->stepper->shows_orders))
+        if (shows_moves && is_move_allowed(model, action->key[0]))
             buttons[count++] =
                 (struct ui_button){.key = action->key, .label = action->label.in[language]};
     }
+    if (shows_moves && can_stall(model))
+        buttons[count++] =
+            (struct ui_button){.key = "W",
+                               .label = stepper_get_stall_label(
+                                   stall_find_deadline(&explore->stepper->run), language)};
     if (can_switch_to_table(model))
         buttons[count++] = (struct ui_button){
             .key = "O",
@@ -321,6 +333,12 @@ static const struct action order_keys[] = {
      .here = explore_has_next_step,
      .listed = get_stepper_skip_key_hint_placement},
     {.also = no_move_keys, .also_listed_by = list_move_keys},
+    {"W",
+     IN_HELP,
+     {"let a lock's wait or lease run out", "락의 대기 시간이나 리스 만료시키기"},
+     .act = play_move_for_key,
+     .here = can_stall,
+     .group = KEYS_BREAK},
     {"R", IF_ROOM, {"start over", "처음부터"}, .call = clear_played_moves, .useful = has_made_move},
     {"h", IN_HELP, {"hint", "힌트"}, .call = stepper_show_hint, .here = can_show_hint},
     {"p",

@@ -113,6 +113,8 @@ void listing_build_for_request(struct request_listing *listing, const struct exp
                                          : latest[i] && latest[i]->is_rollback);
         if (!latest[i])
             continue;
+        if (run->outcome != ORDER_UNFINISHED)
+            line->step_number = (unsigned)(latest[i] - run->steps) + 1;
         listing_append_result(&TEXT(line->result), run, latest[i], false, language);
         listing_append_result(&TEXT(line->short_result), run, latest[i], true, language);
     }

@@ -121,7 +121,10 @@ void stepper_append_moves(struct text *to, const struct explore *explore, enum l
         char result[LISTING_RESULT_BYTES] = "";
         text_printf(to, "%3d  ", i + 1);
         if (step->side == RACE_NO_SIDE) {
-            stepper_append_move_label(to, explore, run->order[i], false, language);
+            if (run->order[i] == RACE_STALL)
+                text_add(to, stepper_get_stall_label(&step->stall, language));
+            else
+                stepper_append_move_label(to, explore, run->order[i], false, language);
             text_add(to, "\n");
             continue;
         }

@@ -99,6 +99,8 @@ void stepper_append_request_title(struct text *to, const struct explore *explore
 /* Appends "waits for A", "crashed" or the like, and returns its style. */
 enum style stepper_append_request_state(struct text *to, const struct race_run *run, int side,
                                         enum language language);
+const char *stepper_get_stall_label(const struct lock_deadline *deadline, enum language language);
+/* A stall must be possible now. */
 void stepper_append_move_label(struct text *to, const struct explore *explore, char letter,
                                bool is_short, enum language language);
 const char *stepper_get_violation_heading(const struct explore *explore, enum language language);
@@ -109,19 +111,20 @@ void stepper_append_execution_order(struct text *to, const char *order); /* "AAx
 
 /* --- Verdicts (verdict_text.c) ---------------------------------------------------------------- */
 
+const char *stepper_get_verdict_label(const struct order_counts *counts, enum language language);
 /* Appends a line with the selected row's users and rows, and a line with each row's verdict. */
 void stepper_append_verdicts(struct text *to, const struct explore *explore, bool is_markdown,
                              enum language language);
 /* The scope must have a warning. */
 void stepper_append_warning(struct text *to, const struct race_scope *scope,
                             enum language language);
-/* Appends why the selected row is inconclusive, or else its warning, or nothing. */
+/* Appends why the selected row is inconclusive, or else what limits its verdict, or nothing. */
 void stepper_append_screen_note(struct text *to, const struct explore *explore,
                                 enum language language);
 
 /* --- Keys (keys.c) and the editor (editor.c) -------------------------------------------------- */
 
-#define STEPPER_BUTTONS (EXPERIMENT_ACTIONS + 6)
+#define STEPPER_BUTTONS (EXPERIMENT_ACTIONS + 7)
 
 extern const struct action stepper_keys[];
 void stepper_press_main_button(struct model *model);

@@ -6,6 +6,7 @@
 #include "lab/base/words/words.h"
 #include "lab/course/experiment/headline.h"
 #include "lab/search/orders/route_facts.h"
+#include "lab/search/orders/stall.h"
 
 /* --- Labels ----------------------------------------------------------------------------------- */
 
@@ -79,13 +80,24 @@ enum style stepper_append_request_state(struct text *to, const struct race_run *
     return STYLE_MUTED;
 }
 
+const char *stepper_get_stall_label(const struct lock_deadline *deadline, enum language language)
+{
+    static const struct words labels[][RACE_SIDES] = {
+        {{{"A's wait times out", "A의 대기 시간 초과"}},
+         {{"B's wait times out", "B의 대기 시간 초과"}}},
+        {{{"A's lease expires", "A의 리스 만료"}}, {{"B's lease expires", "B의 리스 만료"}}}};
+    return labels[deadline->is_lease][deadline->side].in[language];
+}
+
 void stepper_append_move_label(struct text *to, const struct explore *explore, char letter,
                                bool is_short, enum language language)
 {
     const struct experiment *experiment = explore->experiment;
     const struct race_run *run = &explore->stepper->run;
     int side = race_get_request_index(letter);
-    if (side == RACE_NO_SIDE)
+    if (letter == RACE_STALL)
+        text_add(to, stepper_get_stall_label(stall_find_deadline(run), language));
+    else if (side == RACE_NO_SIDE)
         text_add(to,
                  experiment->actions[experiment_find_action(experiment, (const char[]){letter, 0})]
                      .label.in[language]);
@@ -204,7 +216,7 @@ static const struct experiment_text *find_headline(const struct explore *explore
     const struct stepper *stepper = explore->stepper;
     char keys[RACE_MOVES + 1] = "";
     for (int i = 0, count = 0; i < stepper->run.move_count; i++)
-        if (race_get_request_index(stepper->run.order[i]) == RACE_NO_SIDE)
+        if (race_find_move(&stepper->race, stepper->run.order[i]))
             keys[count++] = stepper->run.order[i];
     for (int i = 0; !explore->position.uses_edits && i < explore->experiment->headline_count; i++) {
         const struct experiment_headline *headline = &explore->experiment->headlines[i];
@@ -263,7 +275,12 @@ static void build_outcome_caption(struct explore_caption *caption, const struct 
     const struct race_run *run = &explore->stepper->run;
     const struct experiment_text *text = find_headline(explore, true);
     struct text headline = TEXT(caption->headline), detail = TEXT(caption->detail);
-    if (run->outcome == ORDER_DEADLOCK) {
+    const int quitter = stall_find_request_that_gave_up(run);
+    if (race_has_harmless_deadlock(run)) {
+        text_add(&headline, tr(language, "The data is safe, but a deadlock needs a retry.",
+                               "데이터는 안전하지만 데드락이 나서 재시도가 필요합니다."));
+        text_add(&detail, explain_deadlock(run, language));
+    } else if (run->outcome == ORDER_DEADLOCK) {
         text_add(&headline,
                  tr(language, "This order ends in a deadlock.", "이 순서는 데드락으로 끝납니다."));
         text_add(&detail, explain_deadlock(run, language));
@@ -275,6 +292,13 @@ static void build_outcome_caption(struct explore_caption *caption, const struct 
     } else if (run->outcome == ORDER_INCONCLUSIVE) {
         text_add(&headline, tr(language, "This order proves nothing, because no request succeeded.",
                                "성공한 요청이 없어 이 순서로는 판단할 수 없습니다."));
+    } else if (quitter != RACE_NO_SIDE) {
+        text_add(&headline, tr(language, "This order is safe.", "이 순서는 안전합니다."));
+        text_printf(&detail,
+                    tr(language,
+                       "%c did not get the lock in time, and gave up without changing anything.",
+                       "%c는 제때 락을 얻지 못해 아무것도 바꾸지 않고 포기했습니다."),
+                    'A' + quitter);
     } else if (text) {
         fill_stepper_caption(caption, explore, text, language);
     } else if (run->outcome == ORDER_SAFE && stepper_is_inconclusive(explore->stepper)) {

@@ -6,6 +6,13 @@
 #include "lab/base/words/markdown_table.h"
 #include "lab/base/words/words.h"
 
+const char *stepper_get_verdict_label(const struct order_counts *counts, enum language language)
+{
+    return counts->needs_only_retry
+               ? tr(language, "data is safe, needs a retry", "데이터 안전, 재시도 필요")
+               : verdict_get_word(counts->verdict, language);
+}
+
 void stepper_append_warning(struct text *to, const struct race_scope *scope, enum language language)
 {
     text_printf(to, tr(language, "In %s, ", "%s "), scope->warned_route);
@@ -24,6 +31,8 @@ void stepper_append_screen_note(struct text *to, const struct explore *explore,
         verdict_append_gap(to, scope, verdict_find_first_gap(scope), language);
     else if (scope->warning.id)
         stepper_append_warning(to, scope, language);
+    else if (row->counts.verdict == RACE_SAFE && scope->has_unreached_write)
+        verdict_append_unreached_lines(to, scope, language);
 }
 
 static void append_verdict_reasons(struct text *to, const struct order_counts *counts,
@@ -34,8 +43,19 @@ static void append_verdict_reasons(struct text *to, const struct order_counts *c
                         " 두 요청의 모든 실행 순서에서 불변 조건이 지켜집니다."));
     if (counts->broken)
         text_add(to, tr(language, " The invariant can break.", " 불변 조건이 깨질 수 있습니다."));
-    if (counts->deadlocks)
+    if (counts->needs_only_retry)
+        text_add(to, tr(language,
+                        " The database ends a deadlock by rolling one request back, and every "
+                        "order keeps the invariant.",
+                        " 데드락이 나면 데이터베이스가 한 요청을 롤백하며, 모든 순서에서 불변 "
+                        "조건이 지켜집니다."));
+    else if (counts->deadlocks)
         text_add(to, tr(language, " A deadlock can occur.", " 데드락이 생길 수 있습니다."));
+    if (counts->verdict == RACE_SAFE || counts->needs_only_retry)
+        verdict_append_unreached_lines(to, &counts->scope, language);
+    if (counts->verdict == RACE_SAFE && counts->scope.has_untested_deadline)
+        text_add(to, tr(language, " This assumes that time passes only through the file's actions.",
+                        " 파일에 적힌 동작으로만 시간이 흐른다고 가정한 결과입니다."));
     for (enum race_gap_kind kind = 0; kind < RACE_GAP_KINDS; kind++) {
         if (counts->verdict != RACE_INCONCLUSIVE || !counts->scope.gaps[kind].is_found)
             continue;
@@ -97,7 +117,7 @@ void stepper_append_verdicts(struct text *to, const struct explore *explore, boo
             lesson_plain(&text, label, label + strlen(label));
             text_add(&text, ")");
         }
-        text_printf(&text, ": %s.", verdict_get_word(row->counts.verdict, language));
+        text_printf(&text, ": %s.", stepper_get_verdict_label(&row->counts, language));
         append_verdict_reasons(&text, &row->counts, language);
         append_verdict_line(to, line, is_markdown);
         if (!row->counts.scope.warning.id)

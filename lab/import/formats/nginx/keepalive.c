@@ -159,6 +159,8 @@ void nginx_keepalive_put(FILE *to, const struct nginx_site *site, const struct n
     case CONNECTION_REUSED:
         plan_put(to, "keepalive_timeout",
                  route->keepalive_ns ? route->keepalive_ns : 60 * SECOND_NS, UNIT_DURATION);
+        plan_put(to, "keepalive_requests",
+                 route->keepalive_requests ? route->keepalive_requests : 1, UNIT_COUNT);
         break;
     case CONNECTION_CLOSED_BY_SERVER:
         fputs(" keepalive=no", to);

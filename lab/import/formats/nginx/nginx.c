@@ -93,6 +93,8 @@ static void settings_put(FILE *to, const struct nginx_site *site, const struct n
     plan_put(to, "timeout_connect", route->connect_ns > MS_NS ? route->connect_ns : MS_NS,
              UNIT_DURATION);
     plan_put(to, "timeout_server", route->read_ns, UNIT_DURATION);
+    if (route->tunnel_ns != 0 && route->tunnel_ns != route->read_ns)
+        plan_put(to, "timeout_tunnel", route->tunnel_ns, UNIT_DURATION);
     nginx_keepalive_put(to, site, route);
     nginx_cures_put(to, site, route);
 }

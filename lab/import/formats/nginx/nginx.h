@@ -68,10 +68,13 @@ struct nginx_route {
     uint32_t first, count;                             /* of the site's servers */
     const char *policy;                                /* NULL: they take turns */
     uint64_t connect_ns, read_ns, tries, keepalive_ns; /* the last two may be 0: not said */
+    uint64_t tunnel_ns;          /* The read timeout of its WebSocket location, or 0. */
+    uint64_t keepalive_requests; /* Of the upstream block. */
+    bool is_websocket;           /* `said` is in a location that passes the Upgrade header on. */
     struct nginx_cures cures;
     struct nginx_reuse reuse;
     const struct nginx_directive *keepalive; /* It is NULL unless the upstream block sets it. */
-    bool has_upstream_block;
+    bool has_upstream_block, has_websocket_location;
     bool tcp, is_root; /* in `stream`; for `location /` */
 };
 

@@ -9,9 +9,10 @@
 
 #include "lab/import/formats/nginx/nginx.h"
 
-#define DAY_S       86400ull
-#define LONGEST_NS  (365 * DAY_S * SECOND_NS)
-#define ROUTES_MOST 64u
+#define DAY_S                      86400ull
+#define LONGEST_NS                 (365 * DAY_S * SECOND_NS)
+#define ROUTES_MOST                64u
+#define DEFAULT_KEEPALIVE_REQUESTS 1000u
 
 /* What a block says for all blocks in it. */
 struct scope {
@@ -19,6 +20,7 @@ struct scope {
     struct nginx_cures cures;
     struct nginx_reuse reuse;
     bool tcp, is_root, stays; /* stays: proxy_next_upstream off */
+    bool is_websocket;        /* It passes the Upgrade header on. */
 };
 
 void nginx_left(const struct nginx_site *site, const struct nginx_directive *directive,
@@ -145,6 +147,8 @@ static void upstream_read(struct nginx_site *site, struct nginx_route *route, ui
                        "대신 라운드 로빈을 사용합니다");
         else if (is(one, "keepalive_timeout"))
             time_take(site, one, value_of(one), &route->keepalive_ns);
+        else if (is(one, "keepalive_requests"))
+            count_take(site, one, value_of(one), 1000000000, &route->keepalive_requests);
         else if (is(one, "keepalive"))
             route->keepalive = one;
         else if (!is(one, "include"))
@@ -197,11 +201,21 @@ static void route_set(struct nginx_route *route, const struct nginx_directive *p
     route->said = pass;
     route->tcp = scope->tcp;
     route->is_root = scope->is_root;
+    route->is_websocket = scope->is_websocket;
     route->connect_ns = scope->connect_ns;
     route->read_ns = scope->read_ns;
     route->tries = scope->stays ? 1 : scope->cures.tries;
     route->cures = scope->cures;
     route->reuse = scope->reuse;
+}
+
+/* A location that is only there for WebSockets wins over `location /`. */
+static void route_set_tunnel(struct nginx_route *route, const struct scope *scope)
+{
+    if (!scope->is_websocket || route->has_websocket_location)
+        return;
+    route->tunnel_ns = scope->read_ns;
+    route->has_websocket_location = !scope->is_root;
 }
 
 static void limit_lost(const struct nginx_site *site, const struct nginx_directive *lost,
@@ -214,18 +228,28 @@ static void limit_lost(const struct nginx_site *site, const struct nginx_directi
             "upstream마다 로드 밸런서가 하나이므로 다른 location의 설정을 적용했습니다");
 }
 
-/* A balancer here has one set of time-outs: that of `location /`, else of the first. */
+/* A balancer has one timeout for WebSockets, and one set of timeouts for requests.  Each comes from
+ * the location that is there for it: for requests `location /`, or else the first other one. */
 static void route_again(const struct nginx_site *site, struct nginx_route *route,
                         const struct nginx_directive *pass, const struct scope *scope)
 {
-    bool differs = route->read_ns != scope->read_ns || route->connect_ns != scope->connect_ns;
-    bool replaces = scope->is_root && !route->is_root;
+    const bool is_same_use = route->is_websocket == scope->is_websocket;
+    const bool replaces = is_same_use || route->is_root || scope->is_root
+                              ? scope->is_root && !route->is_root
+                              : route->is_websocket;
+    const bool adds_tunnel =
+        scope->is_websocket && !scope->is_root && !route->has_websocket_location;
+    const bool keeps_timeout = adds_tunnel || (replaces && route->is_websocket) ||
+                               (scope->is_websocket && route->tunnel_ns == scope->read_ns);
+    const bool differs = (route->read_ns != scope->read_ns && !keeps_timeout) ||
+                         route->connect_ns != scope->connect_ns;
+    route_set_tunnel(route, scope);
     if (differs)
         nginx_left(
             site, replaces ? route->said : pass, pass->words[0],
             "each upstream gets one load balancer, which uses the timeouts of another location",
             "upstream마다 로드 밸런서가 하나이므로 다른 location의 타임아웃을 적용했습니다");
-    if (!differs && !nginx_keepalive_matches(site, route, &scope->reuse))
+    if (!differs && is_same_use && !nginx_keepalive_matches(site, route, &scope->reuse))
         limit_lost(site, replaces ? route->said : pass, NULL);
     const struct nginx_cures *kept = replaces ? &scope->cures : &route->cures;
     const struct nginx_cures *lost = replaces ? &route->cures : &scope->cures;
@@ -262,6 +286,8 @@ static void pass_read(struct nginx_site *site, const struct nginx_directive *pas
     uint32_t upstream = upstream_find(site, name);
     memcpy(route->name, name, sizeof name);
     route_set(route, pass, scope);
+    route_set_tunnel(route, scope);
+    route->keepalive_requests = DEFAULT_KEEPALIVE_REQUESTS;
     route->first = site->server_count;
     route->has_upstream_block = upstream < site->file.count;
     if (route->has_upstream_block)
@@ -320,6 +346,8 @@ static void setting_read(struct nginx_site *site, const struct nginx_directive *
         scope->reuse.http_version = one;
     } else if (is(one, "proxy_set_header") && strcasecmp(value, "Connection") == 0) {
         scope->reuse.connection_header = one;
+    } else if (is(one, "proxy_set_header") && strcasecmp(value, "Upgrade") == 0) {
+        scope->is_websocket = one->count > 2 && one->words[2][0];
     } else if (is(one, "fastcgi_keep_conn")) {
         scope->reuse.fastcgi_keep_conn = one;
     } else if (is(one, "limit_req")) {
@@ -348,8 +376,10 @@ static void block_read(struct nginx_site *site, uint32_t first, uint32_t end, st
     const struct nginx_cures outer = scope.cures;
     /* A block that sets any header inherits none. */
     for (uint32_t i = first; i < end; i = all[i].end)
-        if (is(&all[i], "proxy_set_header"))
+        if (is(&all[i], "proxy_set_header")) {
             scope.reuse.connection_header = NULL;
+            scope.is_websocket = false;
+        }
     for (uint32_t i = first; i < end; i = all[i].end)
         if (!all[i].is_block)
             setting_read(site, &all[i], &outer, &scope);

@@ -180,6 +180,28 @@ static int primary_by_name(const struct compose *compose, const struct compose_s
     return count == 1 ? found : -1;
 }
 
+/* A replica whose primary has an address that no service answers to must not be connected by a
+ * guess. */
+static bool report_unknown_primary(const struct compose *compose,
+                                   const struct compose_service *service, const struct given *given)
+{
+    const char *const hosts[] = {given->primary, variable(service, "MASTER_HOST"),
+                                 variable(service, "PRIMARY_HOST")};
+    for (size_t i = 0; i < sizeof hosts / sizeof *hosts; i++) {
+        char label[300];
+        if (!hosts[i][0] || strchr(hosts[i], '$'))
+            continue;
+        snprintf(label, sizeof label, "%s: %s", service->name, hosts[i]);
+        compose_left(
+            compose, service->line, label,
+            "no other imported database has this address, so the replica is simulated as a "
+            "standalone server",
+            "이 주소를 사용하는 다른 데이터베이스가 없어 레플리카를 단독 서버로 시뮬레이션합니다");
+        return true;
+    }
+    return false;
+}
+
 static int primary_of(const struct compose *compose, const struct compose_service *service,
                       const struct given *given)
 {
@@ -200,6 +222,8 @@ static int primary_of(const struct compose *compose, const struct compose_servic
         service->mounts[i].read = read || found >= 0;
         free(script);
     }
+    if (found < 0 && (leads || report_unknown_primary(compose, service, given)))
+        return -1;
     if (found < 0 && (found = primary_by_name(compose, service)) >= 0)
         fprintf(compose->import->world,
                 tr(compose->import->language,

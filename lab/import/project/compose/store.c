@@ -320,7 +320,8 @@ void compose_memcached_make(struct compose *compose, struct compose_service *ser
 struct watch {
     const struct compose_service *sentinel;
     bool has_monitor_line;
-    int store;                                                          /* -1: not said */
+    char host[64]; /* The master's address as the file gives it, or "". */
+    int store;     /* -1: not said */
     unsigned long quorum, down_after, failover_timeout, parallel_syncs; /* 0: not said */
 };
 
@@ -342,6 +343,7 @@ static void watch_read(const struct compose *compose, const char *text, struct w
         snprintf(address, sizeof address, "%s %lu", host, port);
         watch->store = compose_find_redis(compose, watch->sentinel, address);
         watch->quorum = quorum;
+        text_add(&TEXT_CLEARED(watch->host), host);
     }
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         const char *at = strstr(text, names[i]);
@@ -362,8 +364,10 @@ static void watch_variables(const struct compose *compose, const struct compose_
     char address[300];
     snprintf(address, sizeof address, "%s %s", host,
              compose_store_variable(service, "MASTER_PORT_NUMBER"));
-    if (host[0])
+    if (host[0]) {
         watch->store = compose_find_redis(compose, service, address);
+        text_add(&TEXT_CLEARED(watch->host), host);
+    }
     for (size_t i = 0; i < 3; i++) {
         const char *quorum = compose_variable(service, quorums[i]);
         const char *silence = compose_variable(service, silences[i]);
@@ -410,6 +414,46 @@ static int store_near(const struct compose *compose, const struct compose_servic
     return -1;
 }
 
+/* Returns false, after a report, if the Sentinel monitors an address that no Redis has.  An address
+ * that a script fills in at startup is unknown rather than wrong. */
+static bool watch_resolve(struct compose *compose, struct watch *watch)
+{
+    const struct compose_service *sentinel = watch->sentinel;
+    const enum language language = compose->import->language;
+    char label[200];
+    if (watch->store >= 0)
+        return true;
+    if (!watch->host[0] || strpbrk(watch->host, "$`{%<")) {
+        watch->store = store_near(compose, sentinel);
+        if (watch->store >= 0)
+            import_assume(compose->import,
+                          tr(language,
+                             "%s monitors %s. The files do not give its master's address.",
+                             "%s의 감시 대상은 %s입니다. 파일에 마스터 주소가 없습니다."),
+                          sentinel->name, compose->services[watch->store].name);
+        return true;
+    }
+    const bool is_loopback =
+        strcmp(watch->host, "localhost") == 0 || strncmp(watch->host, "127.", 4) == 0;
+    snprintf(label, sizeof label, "%s: %s", sentinel->name, watch->host);
+    compose_left(compose, sentinel->line, label,
+                 is_loopback ? "this Sentinel monitors its own container, so it can never fail "
+                               "over; give it the master's service name"
+                             : "no Redis in this file has the address that this Sentinel monitors, "
+                               "so it is left out",
+                 is_loopback ? "Sentinel이 자기 컨테이너를 감시하므로 페일오버할 수 없습니다. "
+                               "마스터의 서비스 이름을 지정하세요"
+                             : "이 Sentinel이 감시하는 주소의 Redis가 파일에 없어 제외합니다");
+    import_assume(compose->import,
+                  tr(language,
+                     "%s cannot fail over, because it monitors %s, where no Redis of these files "
+                     "listens. Give it the master's service name.",
+                     "%s의 감시 주소 %s에는 이 파일의 Redis가 없어 페일오버할 수 없습니다. "
+                     "마스터의 서비스 이름을 지정하세요."),
+                  sentinel->name, watch->host);
+    return false;
+}
+
 static void watch_add(FILE *to, const char *name, unsigned long number, unsigned long most)
 {
     if (number > 0 && number <= most)
@@ -440,7 +484,10 @@ void compose_sentinel_make(struct compose *compose, struct compose_service *serv
         free(path);
     }
     flags_free(flags, count);
-    watch.store = watch.store >= 0 ? watch.store : store_near(compose, service);
+    if (!watch_resolve(compose, &watch)) {
+        service->none = true;
+        return;
+    }
     if (watch.store < 0 || compose->services[watch.store].part != PART_STORE ||
         compose->services[watch.store].made == 0) {
         compose_left(compose, service->line, service->name,

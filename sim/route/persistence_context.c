@@ -1,0 +1,108 @@
+/*
+ * The entities that a request has loaded under open-in-view, which is Hibernate's first-level
+ * cache.
+ *
+ * A query for a row that is already loaded still runs and takes its lock, but it returns the old
+ * entity.  A rollback clears the context, as JpaTransactionManager.doRollback does.
+ */
+#include "sim/route/interpreter.h"
+
+#define ENTITIES_MAX ROUTE_LINES_MAX
+
+struct persistence_context {
+    uint64_t count;
+    struct entity {
+        uint64_t table;
+        int64_t key;
+        struct sql_value value;
+    } entities[ENTITIES_MAX];
+};
+
+/* REQUIRES_NEW has an EntityManager of its own. */
+static bool uses_context_of_request(const struct world *world, const struct run *run)
+{
+    const struct route_definition *code = route_definition_at(world, run->definition);
+    for (unsigned i = 0; i < run->depth; i++)
+        if ((code->lines[run->sessions[i].line].step.flags & STEP_REQUIRES_NEW) != 0 &&
+            (i > 0 || run->in_listener))
+            return false;
+    return true;
+}
+
+/* Most routes read a table once, and so need no memory for their entities. */
+static bool is_table_read_later(const struct world *world, const struct run *run, name_id table)
+{
+    const struct route_definition *code = route_definition_at(world, run->definition);
+    for (unsigned i = 2u * run->origin.line + 1 + run->in_handler; i < 2 * code->line_count; i++)
+        if (definition_step(code, i)->type == STEP_SELECT &&
+            definition_step(code, i)->name == table)
+            return true;
+    return false;
+}
+
+static struct entity *find_entity(const struct world *world, const struct run *run, name_id table,
+                                  int64_t key)
+{
+    if (run->persistence_context == 0)
+        return NULL;
+    struct persistence_context *context = arena_at(&world->region, run->persistence_context);
+    for (struct entity *entity = context->entities; entity < context->entities + context->count;
+         entity++)
+        if (entity->table == table && entity->key == key)
+            return entity;
+    return NULL;
+}
+
+static void add_entity(struct world *world, struct run *run, struct entity entity)
+{
+    const bool is_new = run->persistence_context == 0;
+    if (is_new)
+        run->persistence_context = arena_take(&world->region, sizeof(struct persistence_context));
+    if (run->persistence_context == 0)
+        return;
+    struct persistence_context *context = arena_at(&world->region, run->persistence_context);
+    if (is_new)
+        context->count = 0;
+    if (context->count < ENTITIES_MAX)
+        context->entities[context->count++] = entity;
+}
+
+struct sql_value persistence_context_load(struct world *world, struct run *run,
+                                          const struct route_step *step, int64_t key,
+                                          struct sql_value row)
+{
+    if (row.type == SQL_NULL || !uses_context_of_request(world, run))
+        return row;
+    struct entity *entity = find_entity(world, run, step->name, key);
+    if (entity == NULL) {
+        if (is_table_read_later(world, run, step->name))
+            add_entity(world, run, (struct entity){step->name, key, row});
+        return row;
+    }
+    /* If the values agree, the entity is as good as the row, and counts as read from its version.
+     */
+    if ((step->flags & STEP_REFRESH) != 0 || entity->value.number == row.number)
+        entity->value = row;
+    return entity->value;
+}
+
+void persistence_context_update(struct world *world, struct run *run, const struct route_step *step,
+                                int64_t key)
+{
+    struct entity *entity = find_entity(world, run, step->name, key);
+    const enum term_type left = step->value.left.type, right = step->value.right.type;
+    /* `value - 1` stands for a @Modifying query, which bypasses the context. */
+    if (entity == NULL || left == TERM_VALUE || right == TERM_VALUE ||
+        !uses_context_of_request(world, run))
+        return;
+    if (step->type == STEP_UPDATE && left != TERM_RANDOM && right != TERM_RANDOM)
+        entity->value.number = run_value(world, run, &step->value).number;
+    else
+        entity->table = NAME_NONE;
+}
+
+void persistence_context_clear(struct world *world, struct run *run)
+{
+    arena_give(&world->region, run->persistence_context, sizeof(struct persistence_context));
+    run->persistence_context = 0;
+}
