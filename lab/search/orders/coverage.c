@@ -215,6 +215,7 @@ void coverage_record_order(struct race_coverage *coverage, const struct race_run
     for (int side = 0; side < RACE_SIDES; side++)
         record_request_end(coverage, run, side);
     record_conflicts(coverage, run);
+    coverage->scope.has_excused_order |= run->is_excused;
     coverage->has_two_processes |=
         run->sides[0].run.process != run->sides[1].run.process && !race_has_played_fault(run);
 }

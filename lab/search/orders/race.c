@@ -165,7 +165,8 @@ static void decide_execution_order_outcome(struct race_run *run)
         check_invariants(run);
     /* An invariant such as `stock.sum == 8` assumes that both requests do their work.  If one gave
      * up, the other ran alone, and nothing raced. */
-    if (stall_find_request_that_gave_up(run) != RACE_NO_SIDE)
+    run->is_excused = run->broken && stall_find_request_that_gave_up(run) != RACE_NO_SIDE;
+    if (run->is_excused)
         run->broken = 0;
     if (run->outcome != ORDER_ERROR)
         run->outcome = classify_finished_order(run);

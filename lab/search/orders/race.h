@@ -97,7 +97,7 @@ struct race_side {
     int failed_step;          /* The index of its last move that had an error. */
     bool has_failed;          /* It has ended, and its outcome is an error. */
     bool has_timed_out_in_deadlock;
-    struct lock_deadline deadlines[ROUTE_LINES_MAX]; /* By the line of the lock. */
+    struct lock_deadline deadlines[ROUTE_LINES_MAX]; /* By the line of a lock or its `del`. */
 };
 
 enum order_outcome {
@@ -128,6 +128,7 @@ struct race_run {
     bool met_timeout_deadlock;      /* Only a timeout or a lease has ended one. */
     struct race_coverage *coverage; /* A search sets it after race_run_open(). May be NULL. */
     enum order_outcome outcome;
+    bool is_excused; /* An invariant does not hold only because a request gave up its wait. */
     uint32_t broken; /* A bit for each invariant that does not hold. */
     struct error error;
 };

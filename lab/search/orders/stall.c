@@ -7,6 +7,19 @@
 #define STALLS_MAX   3 /* In one order, which is enough for a wait and both leases. */
 #define STALL_MAX_NS (3600 * SECOND_NS)
 
+/* A `set ... nx` with a TTL is a hand-written lock if the route deletes the key later.  Returns
+ * that line, or 0.  Without one, the key is a marker or a cached value. */
+static unsigned find_release_of_key(const struct route_definition *code, unsigned line)
+{
+    const struct route_step *set = &code->lines[line].step;
+    if (set->type != STEP_SET || (set->flags & STEP_NX) == 0 || !step_has(set, OPTION_TTL))
+        return 0;
+    for (unsigned i = code->line_count - 1; i > line; i--)
+        if (code->lines[i].step.type == STEP_DEL && code->lines[i].step.name == set->name)
+            return i;
+    return 0;
+}
+
 void stall_record_event(struct race_run *run, int side, const struct request_event *event)
 {
     const struct world *world = race_get_world(run);
@@ -19,9 +32,19 @@ void stall_record_event(struct race_run *run, int side, const struct request_eve
     struct lock_deadline *deadlines = run->sides[side].deadlines;
     if (step->type == STEP_UNLOCK)
         deadlines[step->partner].time_ns = 0;
+    struct lock_deadline deadline = {.side = side, .move_count = run->move_count};
+    if (step->type == STEP_DEL)
+        deadlines[line].time_ns = 0;
+    if (event->kind == REQUEST_STEP_DONE && event->value != 0 && find_release_of_key(code, line)) {
+        /* Redis counts a TTL in whole milliseconds, and `jitter` can lengthen it. */
+        const uint64_t ttl_ns = step->options[OPTION_TTL];
+        deadline.time_ns =
+            world->now_ns + ttl_ns + (step_has(step, OPTION_JITTER) ? ttl_ns : MS_NS);
+        deadline.is_lease = true;
+        deadlines[find_release_of_key(code, line)] = deadline;
+    }
     if (step->type != STEP_LOCK)
         return;
-    struct lock_deadline deadline = {.side = side, .move_count = run->move_count};
     /* A request that polls notices the end of its wait only at its next attempt. */
     if (event->kind == REQUEST_STEP_STARTED && step_option(step, OPTION_WAIT, 0) != 0)
         deadline.time_ns =
@@ -42,7 +65,8 @@ static bool may_still_lock(const struct race_run *run, int side)
     for (unsigned i = 0; run->sides[side].state != SIDE_ENDED && i < code->line_count; i++) {
         const struct route_step *step = &code->lines[i].step;
         may_repeat |= step_has(step, OPTION_RETRY);
-        if (step->type == STEP_LOCK && (may_repeat || i >= run->sides[side].run.origin.line))
+        if ((step->type == STEP_LOCK || (step->flags & STEP_NX) != 0) &&
+            (may_repeat || i >= run->sides[side].run.origin.line))
             return true;
     }
     return false;

@@ -54,7 +54,7 @@ struct race_scope {
         uint32_t lines; /* A bit for each line that neither request ran in any order. */
     } unreached[RACE_LISTED_ROUTES];
     int unreached_count;
-    bool has_unreached_write;
+    bool has_unreached_write, has_excused_order;
     bool has_untested_deadline; /* The code has a `wait=` or a `lease=`, but stalls are off. */
 };
 

@@ -41,6 +41,11 @@ static void append_verdict_reasons(struct text *to, const struct order_counts *c
     if (counts->verdict == RACE_SAFE)
         text_add(to, tr(language, " Every order of these two requests keeps the invariant.",
                         " 두 요청의 모든 실행 순서에서 불변 조건이 지켜집니다."));
+    if (counts->verdict == RACE_SAFE && counts->scope.has_excused_order)
+        text_add(to,
+                 tr(language,
+                    " The exception is a request that times out on its lock and changes nothing.",
+                    " 락 대기 시간이 초과돼 아무것도 바꾸지 않고 끝난 요청은 예외로 봅니다."));
     if (counts->broken)
         text_add(to, tr(language, " The invariant can break.", " 불변 조건이 깨질 수 있습니다."));
     if (counts->needs_only_retry)

@@ -129,7 +129,7 @@ static void a_snapshot_that_exhausts_memory_lowers_the_limit(void **state)
     assert_true(result->limit < result->highest * 3 / 4);
     assert_int_equal(result->max_run_ns, LIMIT_SOAK_NS);
     assert_non_null(strstr(answer, "no memory for a second copy"));
-    assert_string_equal(result->walls[0].words[LANGUAGE_EN], "");
+    assert_non_null(strstr(result->walls[0].words[LANGUAGE_EN], "ram=64MiB"));
 }
 
 /* With an even number of users, round robin can return each one to the server with its session. */
