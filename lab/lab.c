@@ -7,14 +7,14 @@
 
 #include "lab/app/open/open.h"
 #include "lab/base/words/printable.h"
-#include "lab/bridge.h"
+#include "lab/page_bridge.h"
 #include "lab/open.h"
 #include "lab/review/report.h"
 #include "lab/screens.h"
 #include "lab/subcommands/subcommands.h"
-#include "lab/screens/served/serving.h"
+#include "lab/screens/serve/serving.h"
 #include "lab/tui/term/host.h"
-#include "lab/tui/term/wall.h"
+#include "lab/tui/term/wall_clock.h"
 #include "lab/app/building/building.h"
 #include "lab/screens/lesson/flow/save.h"
 #include "lab/screens/on_call/on_call.h"
@@ -23,7 +23,7 @@
 #include "lab/serve/serve.h"
 #include "lab/session/link.h"
 #include "lab/screens/lesson/flow/reload.h"
-#include "lab/app/open/linked.h"
+#include "lab/app/open/linked_run.h"
 #include "lab/app/view/screen_loop.h"
 
 struct app {

@@ -19,7 +19,7 @@
 #include "lab/review/command.h"
 #include "lab/course/incident/seal.h"
 #include "lab/search/limit/report.h"
-#include "lab/search/spof/worst.h"
+#include "lab/search/spof/worst_case.h"
 #include "lab/base/paths/address.h"
 #include "lab/course/progress/commands.h"
 

@@ -13,8 +13,8 @@
 #include "lab/screens/on_call/screen.h"
 #include "lab/screens/review/screen.h"
 #include "lab/screens/sandbox/screen.h"
-#include "lab/screens/served/screen.h"
-#include "lab/screens/singles/screen.h"
+#include "lab/screens/serve/screen.h"
+#include "lab/screens/spof/screen.h"
 #include "lab/screens/world/screen.h"
 
 extern const struct screen *const screens[];

@@ -1,4 +1,4 @@
-# Sourced by ./check after setup/spring.sh: provides the programs with which tests/advice/programs runs the lessons' advice.
+# Sourced by ./check after setup/spring.sh: provides the programs with which tests/real_servers/programs runs the lessons' advice.
 
 ADVICE_TOOLS="python3 curl iproute2 openssl procps strace tzdata"
 
@@ -38,7 +38,7 @@ install_advice_programs() {
     provide prometheus-alertmanager 'cd "$servers/debian" && exec usr/bin/prometheus-alertmanager "$@"'
 }
 
-# The slow comparisons of tests/advice/tradeoffs also need a browser, disk images and a floating IP address.
+# The slow comparisons of tests/real_servers/tradeoffs also need a browser, disk images and a floating IP address.
 install_tradeoff_programs() {
     # shellcheck disable=SC2086
     install_packages $JAVA_PACKAGES chromium e2fsprogs mount

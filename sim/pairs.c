@@ -9,7 +9,7 @@
 #include "sim/pairs.h"
 #include "sim/probe/probe.h"
 #include "sim/client/client.h"
-#include "sim/client/shape.h"
+#include "sim/client/traffic_shape.h"
 #include "sim/server/server.h"
 
 #define KEY_BYTES          160 /* Spring's property names are long. */

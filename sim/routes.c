@@ -4,7 +4,7 @@
 #include "sim/parts.h"
 #include "sim/route/draft.h"
 #include "sim/route/print.h"
-#include "sim/route/sites.h"
+#include "sim/route/line_identity.h"
 #include "sim/route/syntax.h"
 
 ROUTE_ERROR(TOO_MANY_ROUTES, "at most 256 routes can be defined",

@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "sim/engine/need.h"
-#include "sim/tools/tools.h"
+#include "sim/shell_tools/tools.h"
 #include "sim/net/link.h"
 #include "sim/net/pair.h"
 #include "sim/net/sql.h"

@@ -10,7 +10,7 @@
 
 #include "sim/engine/verb.h"
 #include "sim/engine/schedule.h"
-#include "sim/client/guest.h"
+#include "sim/client/external_app.h"
 
 /* How large a world may become.  Zero fields take the default in brackets. */
 struct world_limits {

@@ -1,5 +1,5 @@
 /* The kind `world`: the world as a component, with its totals over all clients. */
-#include "sim/walls.h"
+#include "sim/saturation.h"
 #include "sim/fault/fault.h"
 #include "sim/kubernetes/fleet.h"
 #include "sim/ledger/ledger.h"
@@ -10,7 +10,7 @@
 #include "sim/server/server.h"
 #include "sim/client/client.h"
 #include "sim/client/downtime.h"
-#include "sim/client/shape.h"
+#include "sim/client/traffic_shape.h"
 
 static bool total_of(struct world *world, enum kind_id kind, const char *metric, int64_t *total)
 {

@@ -92,7 +92,7 @@
       <artifactId>kafka_2.13</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Kafka's command-line tools, which tests/advice/programs runs. The broker brings all that they need. -->
+    <!-- Kafka's command-line tools, which tests/real_servers/programs runs. The broker brings all that they need. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-tools</artifactId>

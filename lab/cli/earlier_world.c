@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/base/paths/places.h"
+#include "lab/base/paths/content_paths.h"
 #include "lab/base/words/printable.h"
 #include "lab/base/words/words.h"
 #include "lab/session/language/chain.h"

@@ -16,7 +16,7 @@
 #include "lab/session/language/language.h"
 #include "lab/session/language/pasted.h"
 #include "lab/session/language/text_file.h"
-#include "lab/base/paths/places.h"
+#include "lab/base/paths/content_paths.h"
 
 #define LINE_BYTES 1024
 

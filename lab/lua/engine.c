@@ -7,7 +7,7 @@
  */
 #include "lab/lua/engine.h"
 
-#include "lab/lua/block.h"
+#include "lab/lua/heap.h"
 #include "lab/lua/call.h"
 
 #include <setjmp.h>

@@ -3,7 +3,7 @@
 
 #include "lab/serve/serve.h"
 #include "sim/machine/machine.h"
-#include "sim/net/served.h"
+#include "sim/net/external_ports.h"
 #include "sim/redis/store.h"
 
 /* English for one, English for several, Korean.  {0} is the count, {1} the seconds. */

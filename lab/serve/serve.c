@@ -6,7 +6,7 @@
 
 #include "lab/base/errors.h"
 #include "lab/cli/manual.h"
-#include "lab/base/paths/places.h"
+#include "lab/base/paths/content_paths.h"
 #include "lab/serve/serve_state.h"
 
 #define SLICE_EVENTS 2000

@@ -4,7 +4,7 @@
 
 #include "lab/serve/pace.h"
 #include "lab/serve/serve.h"
-#include "lab/serve/split.h"
+#include "lab/serve/resp_parser.h"
 
 /* A connection of an app, by its number. */
 struct line {
@@ -76,10 +76,11 @@ void lines_settle(struct serve *serve); /* ends those that waited long enough */
 void lines_reset(struct serve *serve);  /* all: the session went elsewhere */
 void lines_close(struct serve *serve);  /* all: nobody serves them any more */
 
-/* --- deaf.c: connections that have not noticed a power cut --- */
+/* --- half_open.c: connections that have not noticed a power cut --- */
 void deaf_follow(struct serve *serve);
 
-/* --- news.c ------------------------------------------------------------------------------------
+/* --- app_events.c
+ * ------------------------------------------------------------------------------------
  */
 void news_look(struct serve *serve);
 void news_full(struct serve *serve); /* once: what apps say is not kept any more */

@@ -11,12 +11,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/session/language/habits.h"
+#include "lab/session/language/syntax_hints.h"
 #include "lab/session/link.h"
 #include "lab/tui/term/host.h"
 #include "sim/engine/controls.h"
 #include "sim/engine/need.h"
-#include "sim/redis/query/query.h"
+#include "sim/redis/commands/query.h"
 
 static const struct error_code lone_joint = {
     .message = {{"`&&` needs a command on each side", "`&&` 양쪽에는 명령이 있어야 합니다"}}};

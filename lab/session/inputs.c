@@ -2,10 +2,10 @@
  * What apps outside of the world do in a session: in all variants, and kept by their histories.
  */
 #include "lab/base/errors.h"
-#include "lab/session/history/tape.h"
+#include "lab/session/history/external_input_log.h"
 #include "lab/session/session_state.h"
-#include "sim/net/served.h"
-#include "sim/client/guest.h"
+#include "sim/net/external_ports.h"
+#include "sim/client/external_app.h"
 
 static bool put(struct session *session, const struct guest_input *input)
 {

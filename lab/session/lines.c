@@ -4,9 +4,9 @@
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
 #include "lab/base/words/words.h"
-#include "lab/session/forward.h"
+#include "lab/session/forward_references.h"
 #include "lab/session/language/chain.h"
-#include "lab/session/language/habits.h"
+#include "lab/session/language/syntax_hints.h"
 #include "lab/session/snapshot.h"
 
 #include <stdlib.h>

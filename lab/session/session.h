@@ -77,7 +77,7 @@ struct session_output {
     /* What the wire tells (sim/net/wire.h), the same way. */
     void (*segment)(void *user, int variant, struct world *world,
                     const struct wire_segment *segment);
-    /* What an app outside hears (sim/client/guest.h): of the first variant only, never of a
+    /* What an app outside hears (sim/client/external_app.h): of the first variant only, never of a
      * replay.
      */
     void (*guest)(void *user, struct world *world, const struct guest_output *output);

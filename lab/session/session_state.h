@@ -5,7 +5,7 @@
 #define LAB_SESSION_SESSION_STATE_H
 
 #include "lab/base/files/grow.h"
-#include "lab/session/history/tape.h"
+#include "lab/session/history/external_input_log.h"
 #include "lab/session/language/commands.h"
 #include "lab/session/shell.h"
 #include "lab/session/warnings.h"
@@ -434,13 +434,14 @@ bool act_author(struct session *session, struct call *call); /* an incident's: p
  */
 void app_moved(struct session *session); /* the worlds stand elsewhere, where it never was */
 
-/* --- again.c: the same with another setting ----------------------------------------------------
+/* --- rerun.c: the same with another setting ----------------------------------------------------
  */
 bool again_begin(struct session *session, struct call *call);
 /* When apps wait for answers at their ports, the session returns to them. */
 void again_end(struct session *session);
 
-/* --- heard.c: what an app said in a shared run -------------------------------------------------
+/* --- external_input_replay.c: what an app said in a shared run
+ * -------------------------------------------------
  */
 /* The next thing of a shared run; false: there is none. */
 bool shared_deed(struct session *session, uint32_t variant, struct shared_deed *deed);
@@ -454,7 +455,8 @@ void heard_close(struct session *session);
 void heard_unforked(struct session *session);                           /* `again` is taken back */
 uint64_t heard_inputs(const struct session *session, uint32_t variant); /* so far, in its history */
 
-/* --- heard_read.c: as lines --------------------------------------------------------------------
+/* --- external_input_read.c: as lines
+ * --------------------------------------------------------------------
  */
 bool heard_read(struct session *session, const struct command *command, struct error *error);
 bool heard_end(struct session *session, struct error *error); /* the last request is whole */

@@ -12,7 +12,7 @@
 #include "lab/cli/manual.h"
 #include "lab/course/brief/brief.h"
 #include "lab/output/export/json.h"
-#include "lab/base/paths/places.h"
+#include "lab/base/paths/content_paths.h"
 #include "sim/engine/need.h"
 
 #define LINE_BYTES 8192

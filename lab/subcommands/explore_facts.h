@@ -3,7 +3,7 @@
 #define LAB_SUBCOMMANDS_EXPLORE_FACTS_H
 
 #include "lab/output/export/json.h"
-#include "lab/search/orders/race.h"
+#include "lab/search/interleavings/race.h"
 
 /* Writes `tables`, the declarations of the tables that the two routes name, and `code`, the steps
  * of each request. */

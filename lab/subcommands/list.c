@@ -13,7 +13,7 @@
 #include "lab/course/experiment/experiment.h"
 #include "lab/tui/canvas/canvas.h"
 #include "lab/course/incident/incident.h"
-#include "lab/base/paths/places.h"
+#include "lab/base/paths/content_paths.h"
 
 #define KIND_CELLS      10
 #define NAME_CELLS      21 /* 05-all-disconnected, and two blanks */

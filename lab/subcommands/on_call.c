@@ -3,12 +3,12 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "lab/tui/term/wall.h"
+#include "lab/tui/term/wall_clock.h"
 #include "lab/cli/batch.h"
 #include "lab/lab.h"
 #include "lab/subcommands/subcommands.h"
-#include "lab/course/incident/play/shelf.h"
-#include "lab/app/plain/plain_call.h"
+#include "lab/course/incident/play/incident_list.h"
+#include "lab/app/plain/plain_on_call.h"
 
 #define OFFERS_MOST 64
 

@@ -5,8 +5,8 @@
 
 #include "lab/lab.h"
 #include "lab/screens.h"
-#include "lab/screens/served/lines.h"
-#include "lab/screens/through/run.h"
+#include "lab/screens/serve/lines.h"
+#include "lab/screens/fault_proxy/run.h"
 #include "lab/serve/serve.h"
 
 int lab_serve_command(int argc, char **argv, enum language language)

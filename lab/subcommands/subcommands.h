@@ -4,7 +4,7 @@
 
 #include <stdbool.h>
 
-#include "lab/base/paths/places.h"
+#include "lab/base/paths/content_paths.h"
 #include "sim/engine/error.h"
 
 /* Everything that has a name, a line each: its kind, its name, its title. */

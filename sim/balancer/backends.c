@@ -9,7 +9,7 @@
 
 #include "sim/engine/ready.h"
 #include "sim/balancer/balancer_state.h"
-#include "sim/balancer/copies.h"
+#include "sim/balancer/instances.h"
 #include "sim/net/connector.h"
 
 #define TURN (UINT64_C(1) << 32) /* of a server of weight 1 */

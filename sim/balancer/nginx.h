@@ -55,7 +55,8 @@ struct nginx {
     uint32_t unused;
 };
 
-/* --- nginx_words.c ---------------------------------------------------------------------------- */
+/* --- nginx_directives.c
+ * ---------------------------------------------------------------------------- */
 
 /* False: nginx would not take these words. */
 bool limit_req_parse(const char *words, struct limit_req *limit);

@@ -5,7 +5,7 @@
  * one voice.  When the rate changes, what is left of each interval is left of it at the new rate.
  */
 #include "sim/client/crowd.h"
-#include "sim/client/sight.h"
+#include "sim/client/user_view.h"
 #include "sim/sql/history.h"
 
 /* ns between two messages of a connection; a rate above 0. */

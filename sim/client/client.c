@@ -17,7 +17,7 @@
 #include "sim/sentinel/sentinel.h"
 #include "sim/client/client_check.h"
 #include "sim/client/crowd.h"
-#include "sim/client/people.h"
+#include "sim/client/users.h"
 #include "sim/client/pool_idle.h"
 #include "sim/client/query.h"
 #include "sim/pool/view.h"

@@ -12,7 +12,7 @@
 #ifndef SIM_CLIENT_CLIENT_H
 #define SIM_CLIENT_CLIENT_H
 
-#include "sim/call/idle.h"
+#include "sim/outbound/idle.h"
 #include "sim/engine/histogram.h"
 #include "sim/engine/hot.h"
 #include "sim/engine/row_list.h"
@@ -22,11 +22,11 @@
 #include "sim/net/slot_map.h"
 #include "sim/net/tls.h"
 #include "sim/pool/pool.h"
-#include "sim/client/crowd_state.h"
-#include "sim/client/dark.h"
-#include "sim/client/direct.h"
+#include "sim/client/long_lived_state.h"
+#include "sim/client/outage_seconds.h"
+#include "sim/client/fast_path.h"
 #include "sim/client/identity.h"
-#include "sim/client/people_state.h"
+#include "sim/client/users_state.h"
 #include "sim/kafka/producer.h"
 #include "sim/client/recent.h"
 
@@ -150,7 +150,7 @@ struct request {
     uint16_t type; /* enum resp_type, or HTTP_REQUEST */
     union {
         uint32_t value_bytes;
-        uint32_t person; /* of HTTP: whose it is (people.h); 0 nobody's */
+        uint32_t person; /* of HTTP: whose it is (users.h); 0 nobody's */
     };
     uint32_t user;  /* 1: belongs to the closed loop, its end makes the next one due; while
                      * REQUEST_THINKING how many users think */

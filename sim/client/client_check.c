@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "sim/kafka/log.h"
+#include "sim/kafka/broker.h"
 #include "sim/rabbitmq/broker.h"
 #include "sim/sentinel/sentinel.h"
 #include "sim/client/crowd.h"

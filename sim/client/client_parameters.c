@@ -1,8 +1,8 @@
 /* The parameters of the kind `client`. */
 #include "sim/client/client.h"
 
-#include "sim/resilience/cure_rows.h"
-#include "sim/pool/pool_rows.h"
+#include "sim/resilience/mitigation_parameters.h"
+#include "sim/pool/pool_parameters.h"
 
 #define YEAR_NS (365 * 86400 * SECOND_NS)
 

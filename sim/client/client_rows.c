@@ -1,10 +1,10 @@
 /* The metrics of the kind `client`. */
 #include "sim/client/client.h"
 
-#include "sim/resilience/cure_rows.h"
+#include "sim/resilience/mitigation_parameters.h"
 #include "sim/net/deliveries.h"
 #include "sim/ledger/ledger.h"
-#include "sim/pool/pool_rows.h"
+#include "sim/pool/pool_parameters.h"
 #include "sim/client/crowd.h"
 
 static bool read_acked_lost(struct world *world, uint32_t id, struct value *value)

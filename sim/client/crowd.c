@@ -8,7 +8,7 @@
 #include "sim/net/failure.h"
 #include "sim/net/address.h"
 #include "sim/client/crowd.h"
-#include "sim/client/people.h"
+#include "sim/client/users.h"
 
 #define MEMBERS_FIRST 16u
 

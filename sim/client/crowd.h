@@ -85,13 +85,15 @@ void location_end(struct world *world, uint32_t id); /* no view is left */
 void location_forget(struct world *world, uint32_t id, uint32_t number);
 uint64_t location_last_second(const struct world *world, uint32_t id); /* moves in it */
 
-/* --- sight.c -------------------------------------------------------------------------------- */
+/* --- user_view.c --------------------------------------------------------------------------------
+ */
 
 #define FOLLOWED_NS (500 * MS_NS) /* a message is followed so long, also when a newer one comes */
 /* One of the first room says the message with this number. */
 void sight_said(struct world *world, uint32_t host, uint32_t seat, uint64_t number);
 
-/* --- seats.c: who sits where in the rooms --------------------------------------------------- */
+/* --- room_assignment.c: who sits where in the rooms
+ * --------------------------------------------------- */
 
 /* Whose rooms a client's connections share: its own, or those of join=. */
 uint32_t seat_host(const struct world *world, uint32_t id);

@@ -11,7 +11,7 @@
 #ifndef SIM_CLIENT_DOWNTIME_H
 #define SIM_CLIENT_DOWNTIME_H
 
-#include "sim/client/dark.h"
+#include "sim/client/outage_seconds.h"
 
 /* These gaps are never outages. A stall must outlast one TCP retransmission, which takes 200 ms. */
 #define DOWNTIME_MIN_FAILING_NS (100 * MS_NS)

@@ -6,7 +6,7 @@
  * delay; moves before the first answer do not count.
  */
 #include "sim/client/crowd.h"
-#include "sim/client/sight.h"
+#include "sim/client/user_view.h"
 
 __extension__ typedef unsigned __int128 u128;
 

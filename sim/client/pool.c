@@ -12,7 +12,7 @@
 
 #include "sim/net/failure.h"
 #include "sim/sentinel/sentinel.h"
-#include "sim/client/people.h"
+#include "sim/client/users.h"
 #include "sim/client/pool_idle.h"
 #include "sim/client/query.h"
 

@@ -1,5 +1,5 @@
 /* How many connections a client may have, and how many of them read. */
-#include "sim/client/people.h"
+#include "sim/client/users.h"
 #include "sim/client/places.h"
 
 uint32_t pool_limit(const struct world *world, uint32_t id)

@@ -7,7 +7,7 @@
 
 #include "sim/ledger/ledger.h"
 #include "sim/net/failure.h"
-#include "sim/client/people.h"
+#include "sim/client/users.h"
 #include "sim/client/places.h"
 #include "sim/client/query.h"
 

@@ -9,7 +9,7 @@
 #include "sim/net/socket.h"
 #include "sim/net/ws.h"
 #include "sim/rabbitmq/amqp.h"
-#include "sim/client/people.h"
+#include "sim/client/users.h"
 #include "sim/client/places.h"
 
 static bool speaks_http(const struct world *world, uint32_t id)

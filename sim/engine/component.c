@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "sim/engine/counted.h"
+#include "sim/engine/process_counters.h"
 #include "sim/engine/need.h"
 
 /* --- names ------------------------------------------------------------------------------------ */

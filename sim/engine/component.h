@@ -220,7 +220,7 @@ struct kind {
     const struct ledger_keeper *keeps; /* NULL: it keeps no data (sim/ledger/ledger.h) */
     /* A broker drops the messages of a destroyed disk only when it notices the new one.  Until
      * then, this passes each of these copies to count_destroyed_message_copy
-     * (sim/rabbitmq/track.h). */
+     * (sim/rabbitmq/message_tracking.h). */
     void (*list_destroyed)(const struct world *world, uint32_t id, struct destroyed_copies *copies);
     unsigned (*asks)(const struct world *world, uint32_t id); /* ASKS_WRITES ... */
     /* What it needs of others (sim/engine/depend.h), and who else answers at its address: 0 nobody.

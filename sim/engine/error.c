@@ -7,7 +7,7 @@
 
 static const struct error_term error_terms[] = {
 #define WORDS(given, en, ko) {given, {{en, ko}}},
-#include "sim/engine/error_words.def"
+#include "sim/engine/error_messages.def"
 #undef WORDS
     {0}};
 

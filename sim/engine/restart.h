@@ -10,7 +10,7 @@
 #define SIM_ENGINE_RESTART_H
 
 #include "sim/engine/container.h"
-#include "sim/engine/probe_rows.h"
+#include "sim/engine/probe_parameters.h"
 #include "sim/engine/value.h"
 
 struct world;
@@ -25,7 +25,7 @@ enum restart_parameter {
     RESTART_INTERVAL,
     RESTART_MOST,
     RESTART_STOP_TIMEOUT,
-    RESTART_PROBES, /* the first of probe_rows.h */
+    RESTART_PROBES, /* the first of probe_parameters.h */
     RESTART_CONTAINER = RESTART_PROBES + PROBE_ROWS,
     RESTART_PARAMETERS = RESTART_CONTAINER + CONTAINER_ROWS
 };
@@ -130,7 +130,7 @@ bool restart_is_pod(const struct world *world, uint32_t id);
 /* A person stops it: the end that follows, or the wait that it is in, leads to no start. */
 void restart_by_hand(struct world *world, uint32_t id);
 
-/* A row of probe_rows.h. */
+/* A row of probe_parameters.h. */
 uint64_t restart_probe_setting(const struct world *world, uint32_t id, unsigned row);
 /* The page of one of its probes, or "tcp"; NULL: it has none of this type. */
 const char *restart_probe(const struct world *world, uint32_t id, enum probe_type type);

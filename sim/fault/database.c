@@ -2,7 +2,7 @@
  * kill-backend. */
 #include "sim/fault/fault.h"
 
-#include "sim/sql/person.h"
+#include "sim/sql/admin_session.h"
 #include "sim/sql/sql.h"
 
 #define YEAR_NS (365ull * 86400 * SECOND_NS)

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "sim/client/client.h"
-#include "sim/client/shape.h"
+#include "sim/client/traffic_shape.h"
 
 #define FACTOR_MOST (1000 * FACTOR_ONE)
 #define RUSH_MOST   1000000

@@ -7,7 +7,7 @@
  * kafka.unclean.1).
  */
 #include "sim/engine/minmax.h"
-#include "sim/kafka/log.h"
+#include "sim/kafka/broker.h"
 
 #define BALANCE_NS     (300 * SECOND_NS) /* leader.imbalance.check.interval.seconds */
 #define OFFSETS_COPIES 3u                /* offsets.topic.replication.factor */

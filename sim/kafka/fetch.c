@@ -5,7 +5,7 @@
  * A follower names only the partitions whose end has changed since its last fetch (KIP-227).  The
  * broker keeps for each connection which partitions have news, and looks at no others.
  */
-#include "sim/kafka/log.h"
+#include "sim/kafka/broker.h"
 #include "sim/net/payload.h"
 #include "sim/net/tcp/tcp.h"
 

@@ -8,7 +8,7 @@
 #ifndef SIM_KAFKA_FETCHER_H
 #define SIM_KAFKA_FETCHER_H
 
-#include "sim/kafka/places.h"
+#include "sim/kafka/partition_set.h"
 #include "sim/kafka/view.h"
 
 enum fetcher_position { POSITION_UNKNOWN, POSITION_KNOWN, POSITION_ASKED };

@@ -5,7 +5,7 @@
  * cuts its own log there (KIP-101, KIP-595).
  */
 #include "sim/engine/hot.h"
-#include "sim/kafka/log.h"
+#include "sim/kafka/broker.h"
 #include "sim/net/payload.h"
 
 #define BACKOFF_NS (100 * MS_NS) /* after an error; replica.fetch.backoff.ms is 1 s */

@@ -8,7 +8,7 @@
  * leader knows of; in Kafka that consumer does, and it takes a round trip more.
  */
 #include "sim/engine/hot.h"
-#include "sim/kafka/log.h"
+#include "sim/kafka/broker.h"
 #include "sim/net/payload.h"
 #include "sim/net/tcp/tcp.h"
 

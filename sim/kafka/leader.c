@@ -6,7 +6,7 @@
  * min.insync.replicas it stands still (kafka.min-insync.1).
  */
 #include "sim/engine/hot.h"
-#include "sim/kafka/log.h"
+#include "sim/kafka/broker.h"
 
 #define ISR_RETRY_NS SECOND_NS
 
@@ -201,7 +201,7 @@ static bool appends(struct world *world, uint32_t id, uint32_t socket, const str
         uint32_t write = log_record(world, record)->write;
         if (write == 0 && !replica_append(world, id, place, record, r->epoch))
             return false;
-        if (write == 0) /* a message of a chat: sim/net/post.h has its account */
+        if (write == 0) /* a message of a chat: sim/net/bus_message.h has its account */
             continue;
         bool again = (what->flags & ~KAFKA_RETRY) != KAFKA_ACKS_NONE &&
                      ledger_times(world, write) != 0 && has_already(world, r, record);

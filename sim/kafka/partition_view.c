@@ -2,7 +2,7 @@
 #include "sim/kafka/partition_view.h"
 
 #include "sim/engine/text_table.h"
-#include "sim/kafka/log.h"
+#include "sim/kafka/broker.h"
 
 uint32_t partitions_count(const struct world *world, uint32_t log)
 {

@@ -1,7 +1,7 @@
 /* The buffer of Kafka's producer, and the batches that it sends. */
 #include "sim/kafka/batches.h"
-#include "sim/kafka/log.h"
-#include "sim/net/post.h"
+#include "sim/kafka/broker.h"
+#include "sim/net/bus_message.h"
 
 #define BATCH_BYTES   16384u /* batch.size */
 #define MAX_IN_FLIGHT 5u     /* max.in.flight.requests.per.connection */

@@ -6,7 +6,7 @@
  * that hears nothing from the leader for controller.quorum.fetch.timeout.ms wants to lead; where a
  * leader is heard nobody votes for another (KIP-996).
  */
-#include "sim/kafka/log.h"
+#include "sim/kafka/broker.h"
 #include "sim/machine/machine.h"
 #include "sim/net/tcp/tcp.h"
 

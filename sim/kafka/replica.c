@@ -6,7 +6,7 @@
  * are deleted whole, read or not (kafka.retention.1).
  */
 #include "sim/engine/hot.h"
-#include "sim/kafka/log.h"
+#include "sim/kafka/broker.h"
 #include "sim/machine/machine.h"
 
 #define SEGMENT_BYTES (1ull << 30)            /* log.segment.bytes */

@@ -1,5 +1,5 @@
 /* A broker does what the metadata say: it leads some partitions, and follows others. */
-#include "sim/kafka/log.h"
+#include "sim/kafka/broker.h"
 
 static void role_put(struct world *world, uint32_t id, uint32_t place, enum replica_role role,
                      uint32_t leader, uint32_t epoch)

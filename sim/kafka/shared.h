@@ -21,7 +21,7 @@ struct log_record {
     uint32_t sequence; /* of this producer in this partition, from 0 in each epoch */
     uint32_t keyed;    /* 1: others may have the same key: their order counts */
     uint32_t count;    /* of members in the block; of a record: ms since its request was due */
-    ref post;          /* a message of a chat, which has no write: sim/net/post.h; 0 none */
+    ref post;          /* a message of a chat, which has no write: sim/net/bus_message.h; 0 none */
     uint32_t epoch;    /* of its producer; of a position: the leader epoch */
 };
 

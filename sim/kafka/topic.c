@@ -3,7 +3,7 @@
 
 #include "sim/kafka/shared.h"
 #include "sim/net/payload.h"
-#include "sim/net/post.h"
+#include "sim/net/bus_message.h"
 #include "sim/net/tcp/tcp.h"
 
 #define LOST_NS (5 * SECOND_NS) /* A record that is not readable by then was truncated. */

@@ -5,7 +5,7 @@
 #include "sim/net/connector.h"
 #include "sim/net/payload.h"
 #include "sim/net/tcp/tcp.h"
-#include "sim/rabbitmq/track.h"
+#include "sim/rabbitmq/message_tracking.h"
 
 #define BACKOFF_NS      (100 * MS_NS) /* retry.backoff.ms */
 #define BACKOFF_MOST_NS SECOND_NS     /* retry.backoff.max.ms */

@@ -1,7 +1,7 @@
 /* `tell SCALER kubectl get hpa|pods|deployment`: the tables of kubectl. */
 #include <string.h>
 
-#include "sim/kubernetes/scaler.h"
+#include "sim/kubernetes/autoscaler.h"
 
 #define COLUMNS    7
 #define CELL_BYTES 80

@@ -3,7 +3,7 @@
  *
  * The layer that detects an anomaly reports it here.  No history is kept for any request.  To show
  * a collision, the lab replays the run with a watch on the two requests
- * (lab/session/collision/collision.h).
+ * (lab/session/race_replay/race_replay.h).
  */
 #ifndef SIM_LEDGER_ANOMALIES_H
 #define SIM_LEDGER_ANOMALIES_H

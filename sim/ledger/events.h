@@ -45,11 +45,12 @@ struct event_key *events_need_key(struct world *world, struct event_table *event
 void events_set_rows(struct event_table *events, struct event_key *key, uint32_t inserts,
                      bool has_row);
 
-/* Declares the message before it is sent.  If it is `unconfirmed`, sim/rabbitmq/track.h counts it
- * while it is in the socket, but it becomes an event only when the broker reads it. */
+/* Declares the message before it is sent.  If it is `unconfirmed`, sim/rabbitmq/message_tracking.h
+ * counts it while it is in the socket, but it becomes an event only when the broker reads it. */
 void events_expect(struct world *world, struct event_table *events, int64_t key, uint64_t write,
                    bool unconfirmed);
-/* sim/rabbitmq/track.c reports whether a message exists, and whether a broker has just read it. */
+/* sim/rabbitmq/message_tracking.c reports whether a message exists, and whether a broker has just
+ * read it. */
 void events_changed(struct world *world, uint64_t write, bool exists, bool read);
 
 #endif

@@ -16,7 +16,8 @@ struct origin {
     uint32_t run;       /* From request_run, because a retry is another run of the same request. */
     uint32_t route;     /* The route's component, or 0 for shorthand. */
     uint8_t line;       /* The index of the line, from 0. */
-    int8_t site_offset; /* Of the line (sim/route/sites.h).  It is 0 until the route is edited. */
+    int8_t site_offset; /* Of the line (sim/route/line_identity.h).  It is 0 until the route is
+                           edited. */
     uint16_t iteration; /* The iteration of `for`, from 0. */
 };
 

@@ -12,7 +12,7 @@
  * What one program asks for is done one by one, so an fsync of a program that has the disk for
  * itself is one operation: its bytes and the time of an fsync.  When something else comes
  * meanwhile, only its bytes hold the disk; its writes are then on their way beside what comes, and
- * its commit takes its turn among others (commit.c).
+ * its commit takes its turn among others (journal_commit.c).
  *
  * A read begins with the time that the disk needs to find its first byte.  Reads that the page
  * cache would answer do not come here (file_cold).

@@ -6,7 +6,7 @@
  * answers.
  */
 #include "sim/balancer/balancer.h"
-#include "sim/engine/counted.h"
+#include "sim/engine/process_counters.h"
 #include "sim/kubernetes/fleet.h"
 #include "sim/monitor/monitor_state.h"
 #include "sim/net/http.h"

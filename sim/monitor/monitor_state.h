@@ -196,7 +196,8 @@ void manager_take(struct world *world, uint32_t id, uint32_t place);
 void manager_group_due(struct world *world, uint32_t id, uint32_t place);
 bool group_by_check(const char *labels, struct error *error);
 
-/* --- monitor_rows.c ----------------------------------------------------------------------------
+/* --- monitor_parameters.c
+ * ----------------------------------------------------------------------------
  */
 
 extern const unsigned monitor_metric_count;

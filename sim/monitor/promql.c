@@ -4,7 +4,7 @@
  * Rows are gone through label by label, in the order of the targets; engine.go of Prometheus 2.42
  * has the rules of each operator.
  */
-#include "sim/monitor/promql_inside.h"
+#include "sim/monitor/promql_ast.h"
 
 /* --- operators -------------------------------------------------------------------------------- */
 

@@ -1,7 +1,7 @@
 /* Recognizes the usual alerting rules by their syntax tree, whatever their spacing is. */
 #include <string.h>
 
-#include "sim/monitor/promql_inside.h"
+#include "sim/monitor/promql_ast.h"
 
 static bool node_is(const struct node *node, enum node_kind kind, unsigned what)
 {

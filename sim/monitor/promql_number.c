@@ -1,5 +1,5 @@
 /* Numbers and durations as PromQL writes them, read exactly: no locale, no library. */
-#include "sim/monitor/promql_inside.h"
+#include "sim/monitor/promql_ast.h"
 
 /* Up to 15 digits are exact as a double, and so are the powers of ten up to 22: one multiplication
  * or division then rounds once, which is the nearest double. */

@@ -2,7 +2,7 @@
  * What the names of an expression lead to, and which rows each of its nodes can give: known before
  * anything is scraped, so that what cannot be right is refused at once.
  */
-#include "sim/monitor/promql_inside.h"
+#include "sim/monitor/promql_ast.h"
 
 #include <string.h>
 

@@ -2,7 +2,7 @@
  * What a window of samples, and a histogram's buckets, come to: functions.go and quantile.go of
  * Prometheus 2.42, step by step, since the last bit of a sum depends on its order.
  */
-#include "sim/monitor/promql_inside.h"
+#include "sim/monitor/promql_ast.h"
 
 static double absolute(double number)
 {

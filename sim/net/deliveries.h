@@ -31,7 +31,7 @@ struct delivery_sums {
     uint64_t expected; /* messages x room */
     uint64_t delivered;
     uint64_t missed[MISSED_CAUSES];
-    uint64_t posted; /* under way by a bus: sim/net/post.h */
+    uint64_t posted; /* under way by a bus: sim/net/bus_message.h */
     /* The members above count first transmissions only, and sim/sql/history.h counts these. */
     uint64_t recovered, duplicated, out_of_order;
     uint64_t recoveries_undone; /* The original arrived after all, so `recovered` was lowered. */

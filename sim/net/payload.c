@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "sim/net/post.h"
+#include "sim/net/bus_message.h"
 #include "sim/net/quic/quic_state.h"
 #include "sim/net/tcp/tcp_state.h"
 

@@ -52,7 +52,7 @@ void reply_verbatim_end(struct reply *reply, uint32_t begun);
 
 void reply_raw(struct reply *reply, const char *at, uint32_t bytes); /* RESP already */
 
-/* --- reply_show.c ------------------------------------------------------------------------------
+/* --- reply_format.c ------------------------------------------------------------------------------
  */
 
 /* As redis-cli --no-raw prints it, without the last end of line.  `plain`: words without quotes, as

@@ -39,7 +39,7 @@ enum resp_type {
     /* Pub/Sub between the servers of a chat: the channel "room:17" has a room's messages */
     RESP_PSUBSCRIBE, /* asks: room:* */
     RESP_SUBSCRIBED,
-    RESP_POST,   /* asks: PUBLISH; the payload is the message (sim/net/post.h) */
+    RESP_POST,   /* asks: PUBLISH; the payload is the message (sim/net/bus_message.h) */
     RESP_PUSHED, /* pmessage, to each subscriber */
     /* What an app outside of the world says and hears, byte by byte */
     RESP_QUERY,  /* the payload is its words, packed (sim/net/redis_string.h) */
@@ -91,9 +91,10 @@ enum resp_type {
 };
 
 /* Flags of a RESP_ANSWER from a Sentinel. */
-#define RESP_EVENT_PUSHED        0x1u /* It is a Pub/Sub message, and not a reply. */
-#define RESP_EVENT_MASTER_STATUS 0x2u /* It reports the health or the role of the master itself.   \
-                                       */
+#define RESP_EVENT_PUSHED 0x1u /* It is a Pub/Sub message, and not a reply. */
+#define RESP_EVENT_MASTER_STATUS                                                                   \
+    0x2u /* It reports the health or the role of the master itself.                                \
+          */
 
 /* Flag of RESP_SET: its tag is a time to live, in milliseconds. */
 #define RESP_SET_PX 0x8000u

@@ -4,7 +4,7 @@
  *
  * The owner
  *  - has a `struct pools` as the FIRST member of its state, and calls pools_init when it is added;
- *  - has POOL_PARAMETER_ROWS and POOL_METRIC_ROWS in its tables (sim/pool/pool_rows.h);
+ *  - has POOL_PARAMETER_ROWS and POOL_METRIC_ROWS in its tables (sim/pool/pool_parameters.h);
  *  - names its databases with pools_use when its process starts and after each change of a setting,
  *    and calls pools_gone when the process is gone;
  *  - passes on its sockets and the pools' one event number, also while it is paused;
@@ -15,7 +15,7 @@
 #ifndef SIM_POOL_POOL_H
 #define SIM_POOL_POOL_H
 
-#include "sim/resilience/cure.h"
+#include "sim/resilience/mitigation.h"
 #include "sim/engine/row_list.h"
 #include "sim/engine/rows.h"
 #include "sim/engine/world.h"

@@ -173,7 +173,8 @@ uint32_t pool_require(struct world *world, uint32_t id, const char *name);
 /* The pool of read_from whose turn it is for a select that was meant for `pool`; or `pool`. */
 uint32_t pool_for_reading(struct world *world, uint32_t id, uint32_t pool);
 
-/* --- lending.c: who gets which connection ----------------------------------------------------- */
+/* --- checkout.c: who gets which connection -----------------------------------------------------
+ */
 
 void lending_wait(struct world *world, uint32_t id, uint32_t call);
 void lending_leave(struct world *world, uint32_t id, uint32_t call); /* it waits no more */
@@ -239,13 +240,14 @@ bool open_in_view_keep(struct world *world, uint32_t id, uint32_t call, uint32_t
 /* Returns true if the new call has started on the connection that its request has kept. */
 bool open_in_view_reuse(struct world *world, uint32_t id, uint32_t call);
 
-/* --- written.c: the last acked write of each row ---------------------------------------------- */
+/* --- last_writes.c: the last acked write of each row
+ * ---------------------------------------------- */
 
 void written_put(struct world *world, struct pools *pools, uint64_t key, uint64_t write);
 uint64_t written_get(const struct world *world, const struct pools *pools, uint64_t key);
 void written_forget(struct world *world, struct pools *pools);
 
-/* --- troubles.c: exceptions and log lines ----------------------------------------------------- */
+/* --- errors.c: exceptions and log lines ----------------------------------------------------- */
 
 /* A caller gets it as an exception: it is counted and logged.  `line` may be 0; with no `call` it
  * is only counted.  Gives the enum refusal. */

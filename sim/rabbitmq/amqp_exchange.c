@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "sim/engine/hash.h"
-#include "sim/net/post.h"
+#include "sim/net/bus_message.h"
 #include "sim/net/tcp/tcp.h"
 
 static uint64_t number_of(const char *name)

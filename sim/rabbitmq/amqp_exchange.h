@@ -25,7 +25,7 @@
  *         ;                                                        // as a call that hangs: below
  *
  * A word is a number of yours, the bytes that it stands for, and the message of a chat that all its
- * copies share (sim/net/post.h), if it is one.
+ * copies share (sim/net/bus_message.h), if it is one.
  *
  * There is no time limit here: the owner gives up a connection that is not ready, or a word without
  * a confirm, when its patience is over (exchange_close), and says when it tries again.

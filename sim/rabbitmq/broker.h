@@ -12,9 +12,9 @@
 #include "sim/engine/rows.h"
 #include "sim/rabbitmq/amqp.h"
 #include "sim/rabbitmq/raft.h"
-#include "sim/rabbitmq/track.h"
+#include "sim/rabbitmq/message_tracking.h"
 
-/* The order of the rows of parameters (broker_rows.c). */
+/* The order of the rows of parameters (broker_parameters.c). */
 enum broker_parameter {
     BROKER_DURABLE,
     BROKER_TYPE,
@@ -170,7 +170,7 @@ struct broker {
 
     /* broker_exclusive.c */
     struct rows copies;
-    uint64_t copy_count, copy_bytes, copy_posts; /* posts: sim/net/post.h */
+    uint64_t copy_count, copy_bytes, copy_posts; /* posts: sim/net/bus_message.h */
 
     /* broker_remote.c: another broker of the cluster has the queue */
     uint32_t quorum; /* 1: it is no classic queue, but all of them have it */
@@ -190,7 +190,7 @@ struct broker {
     uint64_t stopped_ns;
     uint64_t losers; /* nodes that it has told to start anew */
 
-    /* broker_letters.c */
+    /* broker_dead_letters.c */
     struct row_list letters; /* in the order in which they died: the kernel has no room */
     uint32_t letters_socket; /* 0: none */
     ref deaths;              /* The histories that death_history.c has made here. */
@@ -399,7 +399,8 @@ void broker_look(struct world *world, uint32_t id); /* it waits: does it have it
 void broker_stop_app(struct world *world, uint32_t id);
 void broker_start_app(struct world *world, uint32_t id);
 
-/* --- broker_letters.c: messages that died ------------------------------------------------------
+/* --- broker_dead_letters.c: messages that died
+ * ------------------------------------------------------
  */
 
 /* Is there a queue for them? */
@@ -440,7 +441,8 @@ void alarm_memory(struct world *world, uint32_t id);
 void alarm_disk(struct world *world, uint32_t id);
 void alarm_changed(struct world *world, uint32_t id, unsigned parameter); /* a new limit */
 
-/* --- broker_tell.c ---------------------------------------------------------------------------- */
+/* --- broker_admin.c ----------------------------------------------------------------------------
+ */
 
 bool broker_tell(struct world *world, uint32_t id, const struct command *words, struct text *answer,
                  struct error *error);
@@ -452,7 +454,8 @@ bool broker_tell(struct world *world, uint32_t id, const struct command *words, 
 bool broker_check_names(const struct world *world, const char *names, unsigned parameter,
                         struct error *error);
 
-/* --- broker_rows.c ---------------------------------------------------------------------------- */
+/* --- broker_parameters.c
+ * ---------------------------------------------------------------------------- */
 
 extern const unsigned broker_metric_count;
 extern const struct parameter broker_parameters[];

@@ -6,7 +6,7 @@
  * until the alarm stops all publishers; with no queue bound a message is confirmed, and gone
  * (rabbit.fanout.1, rabbit.max-length.1).
  */
-#include "sim/net/post.h"
+#include "sim/net/bus_message.h"
 #include "sim/net/tcp/tcp.h"
 #include "sim/rabbitmq/broker.h"
 
@@ -16,7 +16,7 @@ struct copy {
     uint32_t next;
     uint32_t body_bytes;
     uint64_t word;
-    ref post; /* of a chat: sim/net/post.h; 0 none */
+    ref post; /* of a chat: sim/net/bus_message.h; 0 none */
     uint32_t unused;
 };
 

@@ -12,7 +12,7 @@
 
 #include "sim/engine/row_list.h"
 #include "sim/rabbitmq/mesh.h"
-#include "sim/rabbitmq/track.h"
+#include "sim/rabbitmq/message_tracking.h"
 
 struct message;
 struct broker;

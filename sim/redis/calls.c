@@ -1,7 +1,7 @@
 /* INFO commandstats and errorstats: how often each command ran, was refused or failed. */
 #include <string.h>
 
-#include "sim/redis/query/query.h"
+#include "sim/redis/commands/query.h"
 
 /* The commands of simulated clients, replicas and Sentinels. */
 static const struct {

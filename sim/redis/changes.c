@@ -5,7 +5,7 @@
  */
 #include "sim/ledger/anomalies.h"
 #include "sim/redis/key_use.h"
-#include "sim/redis/query/query.h"
+#include "sim/redis/commands/query.h"
 #include "sim/redis/versions.h"
 
 static uint32_t clock_ms(const struct world *world)

@@ -2,7 +2,7 @@
  * What clients ask over their connections: SET GET INCR DEL, and when a write is refused.
  */
 #include "sim/redis/key_use.h"
-#include "sim/redis/query/query.h"
+#include "sim/redis/commands/query.h"
 #include "sim/redis/versions.h"
 
 const char misconf_rdb[] =

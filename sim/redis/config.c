@@ -5,7 +5,7 @@
 #include "sim/net/payload.h"
 #include "sim/redis/config.h"
 #include "sim/redis/real_names.h"
-#include "sim/redis/query/scripts.h"
+#include "sim/redis/commands/scripts.h"
 
 static bool is_setting(int place)
 {

@@ -1,7 +1,7 @@
 /*
  * serverCron: what Redis looks after ten times a second (server.c, hz 10).
  */
-#include "sim/redis/query/tracking.h"
+#include "sim/redis/commands/tracking.h"
 
 #define CRON_NS        (100 * MS_NS)
 #define CRON_DRIFT_NS  MS_NS

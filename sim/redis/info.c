@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "sim/net/payload.h"
-#include "sim/redis/query/scripts.h"
-#include "sim/redis/query/tracking.h"
+#include "sim/redis/commands/scripts.h"
+#include "sim/redis/commands/tracking.h"
 
 void info_field(struct text *text, const char *name, uint64_t number)
 {

@@ -9,7 +9,7 @@
 #include "sim/redis/loop.h"
 
 #include "sim/net/payload.h"
-#include "sim/redis/query/scripts.h"
+#include "sim/redis/commands/scripts.h"
 
 #define TURN_NS        3000u  /* epoll_wait, beforeSleep */
 #define CONNECTION_NS  7000u  /* read(2) and write(2) of a connection */

@@ -9,8 +9,8 @@
 #include <string.h>
 
 #include "sim/net/payload.h"
-#include "sim/net/post.h"
-#include "sim/redis/query/query.h"
+#include "sim/net/bus_message.h"
+#include "sim/redis/commands/query.h"
 
 #define RING_FIRST  64u
 #define WRITE_BYTES 65536u /* NET_MAX_WRITES_PER_EVENT */

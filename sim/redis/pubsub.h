@@ -25,7 +25,7 @@ struct subscriber {
 
 /* A message, while somebody has not got it. */
 struct published {
-    ref post;       /* sim/net/post.h; 0: an app's words, which servers do not read */
+    ref post;       /* sim/net/bus_message.h; 0: an app's words, which servers do not read */
     uint32_t bytes; /* as a subscriber gets it */
 };
 

@@ -5,7 +5,7 @@
 
 #include "sim/machine/cpu_use.h"
 #include "sim/net/protocol.h"
-#include "sim/redis/query/query.h"
+#include "sim/redis/commands/query.h"
 #include "sim/redis/persistence/aof_files.h"
 #include "sim/redis/persistence/at_risk.h"
 #include "sim/redis/store_state.h"

@@ -104,8 +104,8 @@ uint64_t store_only_copied(const struct world *world, uint32_t store);
 /* The same when power and all lines of its machine went together: what is on its way to a copy does
  * not come. */
 uint64_t store_at_risk_cut(struct world *world, uint32_t store);
-/* By the next scheduled fault (sim/machine/coming.h), without one by a power cut; of a store that
- * is down or reads its files: what that start misses. */
+/* By the next scheduled fault (sim/machine/next_fault.h), without one by a power cut; of a store
+ * that is down or reads its files: what that start misses. */
 uint64_t store_at_risk_next(struct world *world, uint32_t store);
 
 /* Where others remember that it listens; of none (0), and of one that was removed, Redis's own

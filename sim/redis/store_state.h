@@ -11,13 +11,13 @@
 #include "sim/redis/cluster/cluster.h"
 #include "sim/redis/dataset.h"
 #include "sim/redis/keyspace.h"
-#include "sim/redis/letters.h"
+#include "sim/redis/client_buffers.h"
 #include "sim/redis/pubsub.h"
 #include "sim/net/resp.h"
 #include "sim/redis/replication/repl.h"
 #include "sim/redis/store.h"
 #include "sim/redis/tools.h"
-#include "sim/redis/query/visitor.h"
+#include "sim/redis/commands/client_state.h"
 
 /* Events of the kind `store`. */
 enum store_event {

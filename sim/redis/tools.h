@@ -144,7 +144,8 @@ void calls_errors_add(struct world *world, uint32_t id, struct text *text);
 /* --- info.c ----------------------------------------------------------------------------------- */
 void info_sample(struct world *world, uint32_t id); /* ten times a second */
 
-/* --- slow.c ----------------------------------------------------------------------------------- */
+/* --- slowlog.c -----------------------------------------------------------------------------------
+ */
 enum save_order { SAVE_OF_ITSELF, SAVE_ORDERED, SAVE_OF_FLUSHALL };
 /* A simulated client's command was run: it may have been slow. */
 void slowlog_heard(struct world *world, uint32_t id, uint32_t connection,

@@ -2,7 +2,7 @@
  * What Sentinel asks of a store: INFO, hellos over pub/sub, and the order to change its role.
  */
 #include "sim/net/payload.h"
-#include "sim/net/served.h"
+#include "sim/net/external_ports.h"
 #include "sim/redis/store_state.h"
 
 #define INFO_BYTES    5200u

@@ -1,5 +1,5 @@
 /* The circuit breaker: a window of results, and three states (CircuitBreakerStateMachine.java). */
-#include "sim/resilience/cure_rows.h"
+#include "sim/resilience/mitigation_parameters.h"
 #include "sim/resilience/gate.h"
 
 static const char *const state_names[] = {"CLOSED", "HALF_OPEN", "OPEN"};

@@ -2,7 +2,7 @@
 #ifndef SIM_RESILIENCE_GATE_H
 #define SIM_RESILIENCE_GATE_H
 
-#include "sim/resilience/cure.h"
+#include "sim/resilience/mitigation.h"
 
 #define BUDGET_NONE    UINT64_MAX /* the words of retry_budget; else thousandths of a percent */
 #define BUDGET_ENVOY   2000001
@@ -71,7 +71,7 @@ bool budget_withdraw(const struct world *world, uint32_t id, struct gate *gate);
 /* calls.c: who waits before the bulkhead gets the places that are free. */
 void bulkhead_admit(struct world *world, uint32_t id, uint32_t gate);
 
-/* words.c */
+/* descriptions.c */
 void gate_log_error(struct world *world, uint32_t id, uint32_t gate, unsigned error);
 /* The bits of the refusals that a list of exceptions names; false: `word` is unknown. */
 bool exceptions_read(const char *list, uint64_t *bits, char *word, size_t room);

@@ -1,5 +1,5 @@
 /* The rate limiter (AtomicRateLimiter.java), and the retry budgets of Finagle, Envoy and gRPC. */
-#include "sim/resilience/cure_rows.h"
+#include "sim/resilience/mitigation_parameters.h"
 #include "sim/resilience/gate.h"
 
 #define FINAGLE_FREE  10 /* retries a second */

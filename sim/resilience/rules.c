@@ -2,7 +2,7 @@
  * From the settings to the rules.  Most have two spellings, Resilience4j's and a short one
  * (maxAttempts=3, retry=2).  Resilience4j's counts when it is given, until the short one is set.
  */
-#include "sim/resilience/cure_rows.h"
+#include "sim/resilience/mitigation_parameters.h"
 #include "sim/resilience/gate.h"
 
 #define YES         UINT64_MAX /* of rate_limit and bulkhead: as the long words say */

@@ -157,7 +157,7 @@ struct route_step {
      * has the table of its first statement, and an `unlock` has the targets of its `lock`. */
     uint32_t target;
     uint32_t route; /* the route component that a `call` names, or 0 */
-    uint32_t slot;  /* the reserved target (sim/call/target.h) of a step of shorthand, or 0 */
+    uint32_t slot;  /* the reserved target (sim/outbound/target.h) of a step of shorthand, or 0 */
     struct route_term key; /* KEY, the ITEM's term, or the `offset` of a select with `limit` */
     struct route_expression value, where;
     uint64_t options[STEP_OPTIONS];
@@ -184,7 +184,7 @@ struct route_line {
     name_id catches;                   /* NAME_NONE without `catch` */
     ref text;            /* the line as it was written, or 0 if it is printed from its steps */
     uint32_t listener;   /* enum route_listener */
-    int32_t site_offset; /* sites.h */
+    int32_t site_offset; /* line_identity.h */
     struct route_step step, handler; /* `handler` is the step after `catch ERROR`. */
     struct route_line_stats stats;
 };

@@ -1,7 +1,7 @@
 /* The operands of steps: terms, variables, components, items and outcomes. */
 #include "sim/engine/ascii.h"
 #include "sim/engine/need.h"
-#include "sim/kafka/log.h"
+#include "sim/kafka/broker.h"
 #include "sim/rabbitmq/broker.h"
 #include "sim/route/parser.h"
 #include "sim/route/syntax.h"

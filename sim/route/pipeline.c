@@ -1,7 +1,7 @@
 /* A Redis step with `pipeline=yes`, which runs all iterations of its `for` as one call. */
-#include "sim/call/pipeline.h"
+#include "sim/outbound/pipeline.h"
 
-#include "sim/call/target.h"
+#include "sim/outbound/target.h"
 #include "sim/route/redis.h"
 
 /* The run stays at the last iteration, so the loop ends with this step, and a `catch` runs once. */

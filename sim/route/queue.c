@@ -1,13 +1,13 @@
 /*
- * The `publish` step.  sim/call applies the timeout and the mitigations, and each attempt is one
- * message with a write number of its own.
+ * The `publish` step.  sim/outbound applies the timeout and the mitigations, and each attempt is
+ * one message with a write number of its own.
  *
  * With Kafka, `confirms=yes timeout=D` is send().get(D).  That timeout starts only when send() has
  * returned, so the run's own timer applies it.
  */
 #include "sim/route/queue.h"
 
-#include "sim/call/publisher.h"
+#include "sim/outbound/publisher.h"
 #include "sim/kafka/producing.h"
 #include "sim/ledger/ledger.h"
 #include "sim/net/connector.h"
@@ -46,7 +46,7 @@ static bool is_kafka(const struct world *world, const struct route_step *step)
     return broker != 0 && component_at(world, broker)->kind == KIND_KAFKA;
 }
 
-/* Returns the timeout that sim/call applies to a whole attempt, or 0 for none. */
+/* Returns the timeout that sim/outbound applies to a whole attempt, or 0 for none. */
 static uint64_t timeout_of(const struct world *world, const struct run *run,
                            const struct route_step *step)
 {

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "sim/call/target.h"
+#include "sim/outbound/target.h"
 #include "sim/net/slot.h"
 #include "sim/redis/keyspace.h"
 #include "sim/redis/versions.h"

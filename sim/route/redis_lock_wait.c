@@ -5,7 +5,7 @@
  * (TRUTH redisson.failover, redisson.unconfirmed, redisson.replica-returns): it waits for as many
  * replicas as INFO last reported, also after a release, and fails only if none of them confirms.
  */
-#include "sim/call/redisson.h"
+#include "sim/outbound/redisson.h"
 #include "sim/route/redis_lock.h"
 
 #define WAIT_TIMEOUT_MS    1000u /* slavesSyncTimeout */

@@ -3,8 +3,8 @@
  *
  * The owner
  *  - starts its state with `struct pools pools; struct calls calls; struct runs runs;`;
- *  - passes on its one event number (also while it is paused), and each result of sim/call whose
- *    origin is CALL_FROM_ROUTE;
+ *  - passes on its one event number (also while it is paused), and each result of sim/outbound
+ * whose origin is CALL_FROM_ROUTE;
  *  - calls runs_next after calls_next, until both return false, unless it is paused;
  *  - calls run_continue for each run that run_start or runs_next gives it, once it has a thread.
  * Nothing calls the owner back.
@@ -12,7 +12,7 @@
 #ifndef SIM_ROUTE_RUN_H
 #define SIM_ROUTE_RUN_H
 
-#include "sim/call/call.h"
+#include "sim/outbound/call.h"
 
 /* The runs of one process. */
 struct runs {

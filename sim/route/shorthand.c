@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "sim/call/target.h"
+#include "sim/outbound/target.h"
 #include "sim/net/resp_target.h"
 #include "sim/route/definition.h"
 

@@ -2,7 +2,7 @@
  * The released parameters `calls=`, `via=`, `cache=`, `calls_at_start=` and `publish=` as steps.
  *
  * The owner has a `struct shorthand` right after its `struct runs`.  It describes call i in the
- * reserved target i (sim/call/target.h), and compiles again after each change of a setting.
+ * reserved target i (sim/outbound/target.h), and compiles again after each change of a setting.
  */
 #ifndef SIM_ROUTE_SHORTHAND_H
 #define SIM_ROUTE_SHORTHAND_H

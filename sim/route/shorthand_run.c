@@ -6,9 +6,9 @@
  */
 #include <string.h>
 
-#include "sim/call/target.h"
+#include "sim/outbound/target.h"
 #include "sim/engine/hot.h"
-#include "sim/net/post.h"
+#include "sim/net/bus_message.h"
 #include "sim/net/resp.h"
 #include "sim/route/redis.h"
 #include "sim/route/shorthand.h"

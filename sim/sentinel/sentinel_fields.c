@@ -4,7 +4,7 @@
  *
  * An app gets all fields; `tell` shows those that people look at, one in each line.
  */
-#include "sim/net/served.h"
+#include "sim/net/external_ports.h"
 #include "sim/sentinel/sentinel_query.h"
 #include "sim/redis/replication/repl.h"
 #include "sim/redis/store.h"

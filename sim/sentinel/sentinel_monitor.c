@@ -4,7 +4,7 @@
  */
 #include <string.h>
 
-#include "sim/net/served.h"
+#include "sim/net/external_ports.h"
 #include "sim/sentinel/sentinel_query.h"
 #include "sim/redis/real_names.h"
 #include "sim/redis/replication/repl.h"

@@ -5,10 +5,10 @@
  * its sockets are closed by the kernel, requests under way get no answer; or it finishes them first
  * (lifetime.c).
  */
-#include "sim/resilience/cure_rows.h"
+#include "sim/resilience/mitigation_parameters.h"
 #include "sim/net/process.h"
 #include "sim/net/protocol.h"
-#include "sim/pool/pool_rows.h"
+#include "sim/pool/pool_parameters.h"
 #include "sim/server/server_state.h"
 
 static struct row_links noted_links(const struct world *world, const struct server *v)

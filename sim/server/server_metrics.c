@@ -1,8 +1,8 @@
 /* The metrics of the kind `server`. */
 #include "sim/kubernetes/fleet.h"
 #include "sim/ledger/ledger.h"
-#include "sim/pool/pool_rows.h"
-#include "sim/resilience/cure_rows.h"
+#include "sim/pool/pool_parameters.h"
+#include "sim/resilience/mitigation_parameters.h"
 #include "sim/server/server_state.h"
 
 static bool read_answers(struct world *world, uint32_t id, struct value *value)

@@ -1,8 +1,8 @@
 /* The parameters of the kind `server`. */
-#include "sim/call/lettuce_rows.h"
-#include "sim/resilience/cure_rows.h"
-#include "sim/call/redisson.h"
-#include "sim/pool/pool_rows.h"
+#include "sim/outbound/lettuce_parameters.h"
+#include "sim/resilience/mitigation_parameters.h"
+#include "sim/outbound/redisson.h"
+#include "sim/pool/pool_parameters.h"
 #include "sim/server/server_state.h"
 
 #define YEAR_NS (365 * 86400 * SECOND_NS)

@@ -19,15 +19,15 @@
 #include "sim/net/http.h"
 #include "sim/net/socket.h"
 #include "sim/net/tls.h"
-#include "sim/server/http/admit.h"
-#include "sim/server/chat/audience.h"
+#include "sim/server/http/admission.h"
+#include "sim/server/chat/connected_users.h"
 #include "sim/server/chat/bus.h"
 #include "sim/server/chat/deflate.h"
 #include "sim/server/chat/stomp.h"
 #include "sim/server/http/calls.h"
 #include "sim/server/jvm/heap.h"
 #include "sim/server/server.h"
-#include "sim/server/usual.h"
+#include "sim/server/cached_settings.h"
 
 enum channel_state {
     CHANNEL_FREE,
@@ -156,7 +156,7 @@ struct job {
     uint32_t request;      /* Its `id` (sim/ledger/requests.h). */
     uint32_t heap_bytes;   /* what it has allocated */
     uint32_t audience;     /* of a message: row of the client whose numbers the room's are */
-    ref post;              /* of a message that a bus takes: sim/net/post.h; 0 none */
+    ref post;              /* of a message that a bus takes: sim/net/bus_message.h; 0 none */
     struct ws_who visitor; /* of an HTTP request */
     uint32_t login;        /* that it has, or that it begins; 0 none */
     name_id failure;       /* The name that its route has thrown, or has returned for a WS_TEXT. */

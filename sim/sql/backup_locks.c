@@ -3,7 +3,7 @@
  * mysqldump --single-transaction holds only the table that it is reading.
  */
 #include "sim/sql/backup.h"
-#include "sim/sql/sql_inside.h"
+#include "sim/sql/sql_internal.h"
 
 enum sql_error dump_locks_open(struct world *world, uint32_t id, struct dump_locks *locks)
 {

@@ -3,7 +3,7 @@
 #define SIM_SQL_QUERY_H
 
 #include "sim/sql/row_index.h"
-#include "sim/sql/sql_inside.h"
+#include "sim/sql/sql_internal.h"
 
 /* --- table.c ---------------------------------------------------------------------------------- */
 

@@ -1,8 +1,8 @@
 /* The kinds postgres, mysql and mariadb: signals, events and sockets go to who they are for. */
 #include "sim/machine/workers.h"
 #include "sim/net/process.h"
-#include "sim/sql/sql_inside.h"
-#include "sim/sql/tell.h"
+#include "sim/sql/sql_internal.h"
+#include "sim/sql/console/console.h"
 #include "sim/engine/resource.h"
 
 /* The last thing that each event does: the kernel may kill it here. */

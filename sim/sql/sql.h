@@ -13,7 +13,8 @@
 #include "sim/sql/locks.h"
 #include "sim/sql/replication.h"
 
-/* --- settings (sql_rows.c) -------------------------------------------------------------------- */
+/* --- settings (sql_parameters.c)
+ * -------------------------------------------------------------------- */
 
 /* auto_increment_increment and auto_increment_offset.  PostgreSQL counts by 1, so both are 1. */
 struct auto_increment {
@@ -86,7 +87,7 @@ struct sql_record {
     uint16_t table;
     uint8_t change; /* enum sql_change */
     uint8_t flags;
-    uint32_t acked; /* sql_books.c */
+    uint32_t acked; /* sql_ledger.c */
     union {
         int64_t value;
         struct { /* Without a value: the places of the row's first and next version here. */
@@ -222,7 +223,8 @@ struct sql_session {
     struct auto_increment auto_increment; /* The global values when it connected. */
 };
 
-/* --- the process (sql.c, sql_life.c) ---------------------------------------------------------- */
+/* --- the process (sql.c, sql_lifecycle.c)
+ * ---------------------------------------------------------- */
 
 enum sql_phase {
     SQL_DOWN,
@@ -263,7 +265,7 @@ struct sql {
     struct rows sessions;
     struct locks locks;
     struct replication replication;
-    struct vector persons;               /* person.c */
+    struct vector persons;               /* admin_session.c */
     struct row_list committing;          /* wait for the own disk, in the order of the log */
     struct row_list waiting[SQL_LEVELS]; /* wait for a standby */
     struct vector missed;                /* struct late_event */
@@ -376,7 +378,7 @@ void sql_open(struct world *world, uint32_t id);
 
 void sql_disk_gone(struct world *world, uint32_t machine);
 
-/* The books (sql_books.c) record what became of each write, by ledger member. */
+/* The books (sql_ledger.c) record what became of each write, by ledger member. */
 extern const struct ledger_keeper sql_keeper;
 uint32_t books_component(const struct world *world, uint32_t member); /* 0: it was removed */
 

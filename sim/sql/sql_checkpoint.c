@@ -5,7 +5,7 @@
  * way to the next (checkpointer.c, checkpoint_completion_target): so max_wal_size holds 1.9 of
  * them. InnoDB makes one at once when three quarters of its redo log are used.
  */
-#include "sim/sql/sql_inside.h"
+#include "sim/sql/sql_internal.h"
 
 #define PAGE_BYTES 8192u
 #define NAP_NS     (100 * MS_NS) /* after each page, while it is ahead of its plan */

@@ -3,7 +3,7 @@
  * around them. In a ring they come back from the source, and the replica skips them, as MySQL skips
  * the events that have its own server_id.
  */
-#include "sim/sql/sql_inside.h"
+#include "sim/sql/sql_internal.h"
 
 struct errant {
     uint64_t bytes;        /* The size of this errant record and all earlier ones. */

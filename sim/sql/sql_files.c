@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "sim/engine/minmax.h"
-#include "sim/sql/sql_inside.h"
+#include "sim/sql/sql_internal.h"
 
 #define BINLOG_BYTES (1ull << 30) /* max_binlog_size */
 #define REDO_FILES   32u

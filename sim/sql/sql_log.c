@@ -7,7 +7,7 @@
  */
 #include <string.h>
 
-#include "sim/sql/sql_inside.h"
+#include "sim/sql/sql_internal.h"
 
 #define WAL_PAGE_BYTES 8192u
 #define ROOM_EVERY_NS  (60 * SECOND_NS) /* MY_WAIT_FOR_USER_TO_FIX_PANIC */

@@ -1,5 +1,5 @@
 /* The metrics of a database. */
-#include "sim/sql/sql_inside.h"
+#include "sim/sql/sql_internal.h"
 
 #define TENTH_NS (SECOND_NS / 10)
 

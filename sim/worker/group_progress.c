@@ -1,5 +1,5 @@
 /* How far a Kafka consumer group has really got, which its committed offsets do not show. */
-#include "sim/kafka/log.h"
+#include "sim/kafka/broker.h"
 #include "sim/worker/worker.h"
 
 /* Returns the next running worker of the same consumer group, or 0 at the end. */

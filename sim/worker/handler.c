@@ -3,7 +3,7 @@
  *
  * The thread is held meanwhile.  If the handler fails, error_handler.c decides what follows.
  */
-#include "sim/call/target.h"
+#include "sim/outbound/target.h"
 #include "sim/worker/worker.h"
 
 #define TARGET      1u /* The reserved target of `calls=`. */

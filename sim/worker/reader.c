@@ -7,7 +7,7 @@
  * until all have done so nobody reads (kafka.rebalance.1).
  */
 #include "sim/engine/hot.h"
-#include "sim/kafka/log.h"
+#include "sim/kafka/broker.h"
 #include "sim/worker/worker.h"
 
 #define TICK_NS        (100 * MS_NS)

@@ -5,11 +5,11 @@
 #include <string.h>
 
 #include "sim/engine/depend.h"
-#include "sim/kafka/log.h"
+#include "sim/kafka/broker.h"
 #include "sim/net/process.h"
 #include "sim/net/tcp/tcp.h"
 #include "sim/rabbitmq/broker.h"
-#include "sim/route/served.h"
+#include "sim/route/process_routes.h"
 
 #define SILENT_BEATS 4u               /* half intervals without a byte: 2 heartbeats */
 #define HANDSHAKE_NS (10 * SECOND_NS) /* DEFAULT_HANDSHAKE_TIMEOUT of the Java client */

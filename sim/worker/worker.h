@@ -8,12 +8,12 @@
 #ifndef SIM_QUEUE_WORKER_H
 #define SIM_QUEUE_WORKER_H
 
-#include "sim/call/lettuce.h"
-#include "sim/call/publisher.h"
+#include "sim/outbound/lettuce.h"
+#include "sim/outbound/publisher.h"
 #include "sim/engine/row_list.h"
 #include "sim/net/connector.h"
 #include "sim/rabbitmq/amqp.h"
-#include "sim/rabbitmq/track.h"
+#include "sim/rabbitmq/message_tracking.h"
 #include "sim/route/shorthand.h"
 #include "sim/worker/ack.h"
 #include "sim/worker/reader.h"
@@ -248,7 +248,8 @@ void handler_settle(struct world *world, uint32_t id);
 /* Continues after a task has ended.  This is in worker.c. */
 void worker_proceed(struct world *world, uint32_t id);
 
-/* --- worker_rows.c ---------------------------------------------------------------------------- */
+/* --- worker_parameters.c
+ * ---------------------------------------------------------------------------- */
 
 extern const unsigned worker_metric_count;
 /* A metric about its calls, of a worker that has no cure for them: a monitor is not told. */

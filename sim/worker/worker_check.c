@@ -1,9 +1,9 @@
 /* Validates a worker's settings. */
 #include <string.h>
 
-#include "sim/kafka/log.h"
+#include "sim/kafka/broker.h"
 #include "sim/rabbitmq/broker.h"
-#include "sim/route/served.h"
+#include "sim/route/process_routes.h"
 #include "sim/worker/worker.h"
 
 bool worker_names_kafka(const struct world *world, const char *names)

@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/serve/split.h"
+#include "lab/serve/resp_parser.h"
 #include "sim/net/redis_string.h"
 
 /* FNV-1a of all that was found. */

@@ -6,9 +6,9 @@
 #define LAB_APP_BUILDING_H
 
 #include "lab/app/model/model.h"
-#include "lab/editor/keep.h"
-#include "lab/editor/mend.h"
-#include "lab/editor/plan.h"
+#include "lab/world_edit/save_world.h"
+#include "lab/world_edit/repair.h"
+#include "lab/world_edit/plan.h"
 
 /* Of a world that is built by keys. */
 struct building {

@@ -9,7 +9,7 @@
 #include "lab/app/model/guide.h"
 #include "lab/app/model/screens.h"
 #include "lab/app/model/variants.h"
-#include "lab/editor/add.h"
+#include "lab/world_edit/add.h"
 #include "lab/base/words/verb_words.h"
 #include "lab/session/language/script.h"
 

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "lab/app/history/before.h"
+#include "lab/app/history/pre_fault_snapshot.h"
 #include "lab/app/history/ladders.h"
 #include "lab/app/history/request_log.h"
 #include "lab/app/history/rooms.h"
@@ -14,8 +14,8 @@
 #include "lab/app/clock/slow.h"
 #include "lab/app/model/variants.h"
 #include "lab/app/snapshot/snapshot.h"
-#include "lab/app/snapshot/twins_look.h"
-#include "lab/session/snapshot/tracks.h"
+#include "lab/app/snapshot/variant_snapshots.h"
+#include "lab/session/snapshot/metric_history.h"
 #include "lab/app/history/trails.h"
 #include "sim/engine/minmax.h"
 #include "sim/redis/journal/journal.h"

@@ -2,8 +2,8 @@
 #include <string.h>
 
 #include "lab/app/code/editor.h"
-#include "lab/editor/plan.h"
-#include "lab/session/snapshot/look_code.h"
+#include "lab/world_edit/plan.h"
+#include "lab/session/snapshot/routes.h"
 #include "sim/route/print.h"
 #include "sim/sql/table.h"
 

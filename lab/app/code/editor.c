@@ -5,7 +5,7 @@
 
 #include "lab/app/input/keys.h"
 #include "lab/app/input/prompt.h"
-#include "lab/editor/plan.h"
+#include "lab/world_edit/plan.h"
 #include "lab/session/language/script.h"
 #include "sim/route/print.h"
 #include "sim/route/route.h"

@@ -7,7 +7,7 @@
 #include "lab/app/clock/drive.h"
 #include "lab/app/model/screens.h"
 #include "lab/app/snapshot/snapshot.h"
-#include "lab/app/snapshot/twins_look.h"
+#include "lab/app/snapshot/variant_snapshots.h"
 #include "lab/session/language/script.h"
 
 /* The file's own twins belong to the lesson: a line that closes them is refused. */

@@ -4,7 +4,7 @@
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/view/page.h"
 #include "lab/app/view/picture_modes.h"
-#include "lab/tui/ui/parts.h"
+#include "lab/tui/ui/picture_regions.h"
 
 #define PHONE_CAPTION_ROWS 4
 #define PHONE_PICTURE_ROWS 7

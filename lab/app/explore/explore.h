@@ -137,7 +137,8 @@ void explore_go_to_tour_stop(struct model *model, int stop);
 
 extern const struct listener explore_listener; /* Exactly one screen of the table has it. */
 
-/* --- What is visible and what comes next (offers.c) ------------------------------------------- */
+/* --- What is visible and what comes next (available_actions.c)
+ * ------------------------------------------- */
 
 /* The tour has not reached its last stop, so it still decides what is visible. */
 bool explore_is_touring(const struct explore *explore);

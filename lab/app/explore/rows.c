@@ -3,7 +3,7 @@
 
 #include <assert.h>
 
-#include "lab/app/trials/worker.h"
+#include "lab/app/background/worker.h"
 
 #define MAX_WORKERS 4 /* Each one keeps a world in memory. */
 

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/app/chat/for_chat.h"
+#include "lab/app/messenger/share_text.h"
 #include "lab/app/clock/drive.h"
 #include "lab/app/explore/arguments.h"
 #include "lab/app/explore/explore.h"

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/session/snapshot/tracks.h"
+#include "lab/session/snapshot/metric_history.h"
 #include "lab/app/history/trails.h"
 
 struct past *past_of(const struct model *model)

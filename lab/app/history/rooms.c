@@ -7,7 +7,7 @@
 #include "lab/app/model/screens.h"
 #include "lab/app/model/variants.h"
 #include "sim/client/client.h"
-#include "sim/client/heard.h"
+#include "sim/client/room_view.h"
 #include "sim/sql/history_view.h"
 
 #define BEFORE_NS      (3 * SECOND_NS)

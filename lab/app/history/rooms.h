@@ -94,7 +94,7 @@ void rooms_step(struct model *model, int by); /* to another room */
 void rooms_message_before(struct model *model);
 void rooms_message_after(struct model *model);
 
-/* Takes one record over (rooms_hear.c). */
+/* Takes one record over (room_events.c). */
 void room_hear(struct room *room, const struct world *world, const struct record *record);
 
 /* The i-th oldest, and its people. */
@@ -103,7 +103,8 @@ struct room_reader *room_readers(const struct room *room, uint32_t i);
 /* Returns the index of the shown message, or room->count when no message is shown. */
 uint32_t room_chosen(const struct room *room);
 
-/* --- what is said of a message (rooms_words.c) ------------------------------------------------ */
+/* --- what is said of a message (room_explanations.c)
+ * ------------------------------------------------ */
 
 enum room_state { ROOM_GOT, ROOM_NOT_YET, ROOM_NEVER };
 enum room_state room_state(const struct room_message *message, const struct room_reader *reader);

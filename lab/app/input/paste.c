@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "lab/app/chat/chat_step.h"
+#include "lab/app/messenger/paste_preview.h"
 #include "lab/app/input/prompt.h"
 #include "lab/app/clock/task.h"
 #include "lab/app/input/update.h"

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 #include "lab/app/commands/prompt_history.h"
-#include "lab/app/input/answer.h"
+#include "lab/app/input/command_response.h"
 #include "lab/app/input/keys.h"
 #include "lab/tui/term/screen.h"
 

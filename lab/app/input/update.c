@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "lab/app/chat/chat_step.h"
+#include "lab/app/messenger/paste_preview.h"
 #include "lab/app/clock/drive.h"
 #include "lab/app/input/dispatch.h"
 #include "lab/app/input/keys.h"

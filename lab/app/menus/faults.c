@@ -7,7 +7,7 @@
 #include "lab/app/model/variants.h"
 #include "sim/machine/inside.h"
 #include "sim/net/way.h"
-#include "sim/server/http/admit.h"
+#include "sim/server/http/admission.h"
 
 struct fault {
     const char *verb, *target; /* The verb is NULL if the key does not apply. */

@@ -8,7 +8,7 @@
 #include "lab/app/model/variants.h"
 #include "lab/app/open/open.h"
 #include "lab/course/brief/brief.h"
-#include "lab/editor/recipe.h"
+#include "lab/world_edit/world_writer.h"
 #include "lab/output/price/price.h"
 #include "lab/session/language/script.h"
 

@@ -4,9 +4,9 @@
 
 #include "lab/app/menus/menu.h"
 #include "lab/course/brief/brief.h"
-#include "lab/editor/cure.h"
-#include "lab/editor/design.h"
-#include "lab/editor/wiring.h"
+#include "lab/world_edit/mitigation.h"
+#include "lab/world_edit/design.h"
+#include "lab/world_edit/wiring.h"
 
 /* "Add web-3".  The name is that of the component that gets selected, or else of the first one. */
 static void label_button(struct menu *menu, enum language language)

@@ -2,8 +2,8 @@
 #include <string.h>
 
 #include "lab/app/menus/menu.h"
-#include "lab/editor/cure.h"
-#include "lab/editor/wiring.h"
+#include "lab/world_edit/mitigation.h"
+#include "lab/world_edit/wiring.h"
 #include "lab/base/words/verb_words.h"
 
 enum fault_group {

@@ -7,11 +7,11 @@
 #include "lab/app/model/variants.h"
 #include "lab/app/open/open.h"
 #include "lab/course/brief/brief.h"
-#include "lab/editor/design.h"
-#include "lab/editor/edit_labels.h"
-#include "lab/editor/persistence.h"
+#include "lab/world_edit/design.h"
+#include "lab/world_edit/edit_labels.h"
+#include "lab/world_edit/persistence.h"
 #include "lab/output/price/price.h"
-#include "lab/editor/spring.h"
+#include "lab/world_edit/spring.h"
 
 enum { ROW_OTHER = -1, ROW_SIZE = -2, ROW_MOVE = -3 };
 

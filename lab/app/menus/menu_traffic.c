@@ -6,9 +6,9 @@
 #include "lab/app/menus/menu.h"
 #include "lab/app/model/variants.h"
 #include "lab/app/open/open.h"
-#include "lab/editor/edit.h"
-#include "lab/editor/edit_labels.h"
-#include "lab/editor/wiring.h"
+#include "lab/world_edit/edit.h"
+#include "lab/world_edit/edit_labels.h"
+#include "lab/world_edit/wiring.h"
 
 enum {
     TRAFFIC_OTHER = -1,

@@ -104,7 +104,7 @@ struct screen {
     unsigned (*records)(const struct model *model);
     bool (*compares)(const struct model *model); /* it shows twins side by side */
     const struct listener *listener;
-    const struct chat_reader *chat; /* reads a pasted chat (chat_step.h); also of a field */
+    const struct chat_reader *chat; /* reads a pasted chat (paste_preview.h); also of a field */
 
     /* In --plain: asks and answers until another screen is open; or only prints what it shows. */
     enum plain_way (*lines)(struct model *model);

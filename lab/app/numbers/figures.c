@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "lab/app/model/guide.h"
-#include "lab/session/snapshot/tracks.h"
+#include "lab/session/snapshot/metric_history.h"
 
 /* A rate goes to and fro while it runs: only three digits mean something then.  A count stays as it
  * is: 42,300 would be more than the 42,274 at which it ends. */

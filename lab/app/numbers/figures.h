@@ -22,7 +22,7 @@ void figures_add_rounded_size(struct text *to, int64_t bytes); /* "55.4 MB" */
 /* A size in the units in which a JVM's heap is configured: "363 MiB", "1.37 GiB". */
 void figures_add_binary_size(struct text *to, int64_t bytes);
 void figures_add(struct text *to, const struct model *model, const struct figure *figure);
-/* A figure over time (tracks.h): "200/s", "69.9 KB/s". */
+/* A figure over time (metric_history.h): "200/s", "69.9 KB/s". */
 struct track;
 void figures_add_track(struct text *to, const struct model *model, const struct track *track,
                        int64_t number);

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "lab/app/open/home_experiments.h"
-#include "lab/base/paths/places.h"
+#include "lab/base/paths/content_paths.h"
 #include "lab/base/files/file_system.h"
 
 struct home *home_of(const struct model *model)

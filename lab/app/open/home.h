@@ -3,7 +3,7 @@
 #define LAB_APP_HOME_H
 
 #include "lab/app/model/model.h"
-#include "lab/base/paths/places.h"
+#include "lab/base/paths/content_paths.h"
 
 #define HOME_LESSONS 64
 

@@ -5,7 +5,7 @@
 
 #include "lab/app/model/screens.h"
 #include "lab/app/open/home.h"
-#include "lab/base/paths/places.h"
+#include "lab/base/paths/content_paths.h"
 #include "lab/tui/canvas/canvas.h"
 
 #define MORE_VALUES " ..."

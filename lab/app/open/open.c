@@ -7,7 +7,7 @@
 
 #include "lab/app/clock/drive.h"
 #include "lab/app/clock/task.h"
-#include "lab/app/history/before.h"
+#include "lab/app/history/pre_fault_snapshot.h"
 #include "lab/app/history/ladders.h"
 #include "lab/app/history/past.h"
 #include "lab/app/history/rooms.h"
@@ -15,9 +15,9 @@
 #include "lab/app/model/guide.h"
 #include "lab/app/model/screens.h"
 #include "lab/app/open/home.h"
-#include "lab/app/open/linked.h"
+#include "lab/app/open/linked_run.h"
 #include "lab/app/snapshot/snapshot.h"
-#include "lab/app/snapshot/twins_look.h"
+#include "lab/app/snapshot/variant_snapshots.h"
 #include "lab/session/language/text_file.h"
 
 #define HISTORY_BYTES (256ull << 20)

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "lab/app/pictures/chain.h"
+#include "lab/app/pictures/box_chain.h"
 #include "lab/app/pictures/explore/shapes.h"
 #include "sim/engine/minmax.h"
 

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "lab/app/pictures/alert_history.h"
-#include "lab/app/pictures/chain.h"
+#include "lab/app/pictures/box_chain.h"
 #include "lab/output/export/exporter_names.h"
 
 enum { MONITOR_BOX_ROWS = 4 };

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/app/pictures/chain.h"
+#include "lab/app/pictures/box_chain.h"
 #include "lab/app/pictures/explore/round_trips.h"
 #include "lab/app/pictures/picture.h"
 #include "lab/app/view/code.h"

@@ -2,7 +2,7 @@
  * its disk and any replica, and `view: semi-sync` shows the primary and its replica. */
 #include <string.h>
 
-#include "lab/app/pictures/chain.h"
+#include "lab/app/pictures/box_chain.h"
 #include "lab/app/pictures/database.h"
 #include "lab/course/lesson/lesson.h"
 

@@ -1,7 +1,7 @@
 /* Draws a RabbitMQ queue's ready and unacknowledged messages, and those that each worker holds. */
 #include "lab/app/pictures/consumers.h"
 
-#include "lab/app/pictures/chain.h"
+#include "lab/app/pictures/box_chain.h"
 #include "lab/app/pictures/endpoints.h"
 #include "sim/worker/ack.h"
 

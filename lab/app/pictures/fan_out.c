@@ -3,12 +3,12 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "lab/app/pictures/chain.h"
+#include "lab/app/pictures/box_chain.h"
 #include "lab/app/pictures/endpoints.h"
 #include "lab/app/pictures/explore/explore.h"
 #include "lab/course/lesson/lesson.h"
-#include "lab/session/snapshot/tracks.h"
-#include "lab/tui/ui/parts.h"
+#include "lab/session/snapshot/metric_history.h"
+#include "lab/tui/ui/picture_regions.h"
 
 enum {
     FAN_MAX_ROWS = 9,

@@ -4,7 +4,7 @@
  */
 #include "lab/app/pictures/endpoints.h"
 #include "lab/app/pictures/ids_latest.h"
-#include "lab/session/snapshot/look_ids.h"
+#include "lab/session/snapshot/generated_ids.h"
 #include "lab/session/snapshot/status.h"
 #include "lab/tui/ui/chart.h"
 

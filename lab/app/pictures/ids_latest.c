@@ -6,7 +6,7 @@
 
 #include "lab/app/pictures/explore/shapes.h"
 #include "lab/tui/ui/diagram.h"
-#include "lab/tui/ui/parts.h"
+#include "lab/tui/ui/picture_regions.h"
 
 enum {
     ID_LANE_ROWS = 3, /* A lane in a box has this height. */

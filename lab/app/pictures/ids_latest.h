@@ -2,8 +2,8 @@
 #ifndef LAB_APP_PICTURES_IDS_LATEST_H
 #define LAB_APP_PICTURES_IDS_LATEST_H
 
-#include "lab/app/view/stage.h"
-#include "lab/session/snapshot/look_ids.h"
+#include "lab/app/view/frame_context.h"
+#include "lab/session/snapshot/generated_ids.h"
 #include "lab/tui/canvas/canvas.h"
 
 /* How both forms of the view show a class of IDs.  The plot has `mark`, and the list has

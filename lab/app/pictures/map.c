@@ -1,7 +1,7 @@
 /* Draws the system diagram that map_layout.c has arranged. */
 #include "lab/app/pictures/explore/explore.h"
 #include "lab/app/pictures/map_layout.h"
-#include "lab/tui/ui/parts.h"
+#include "lab/tui/ui/picture_regions.h"
 
 static int name_width(const struct map_node *node)
 {

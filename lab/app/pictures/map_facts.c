@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/session/snapshot/tracks.h"
+#include "lab/session/snapshot/metric_history.h"
 #include "sim/net/sql.h"
 
 static int64_t number_of(const struct map_box *box, const char *metric)

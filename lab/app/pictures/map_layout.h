@@ -4,7 +4,7 @@
 
 #include "lab/app/pictures/map.h"
 #include "lab/app/diagram/topology.h"
-#include "lab/app/view/needs.h"
+#include "lab/app/view/blocked_components.h"
 
 struct map_node {
     const struct part *part;

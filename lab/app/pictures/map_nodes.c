@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "lab/session/snapshot/tracks.h"
+#include "lab/session/snapshot/metric_history.h"
 #include "sim/net/sql.h"
 
 /* Whether a balancer has a setting that only nginx has. */

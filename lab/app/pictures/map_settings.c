@@ -4,7 +4,7 @@
 #include <assert.h>
 #include <string.h>
 
-#include "lab/session/snapshot/look_settings.h"
+#include "lab/session/snapshot/text_settings.h"
 
 /* Returns the word of a parameter that is a choice, as the real program spells it. */
 static const char *format_choice_parameter(const struct map_box *box, const char *parameter)

@@ -9,7 +9,7 @@
 
 #include "lab/app/model/screens.h"
 #include "lab/app/view/picture.h"
-#include "lab/tui/ui/parts.h"
+#include "lab/tui/ui/picture_regions.h"
 
 #define VIEW(variable, name, parts) extern const struct picture picture_##variable;
 #include "lab/course/lesson/views.def"

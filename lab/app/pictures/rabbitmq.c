@@ -1,6 +1,6 @@
 /* `view: orders` shows whether a RabbitMQ queue's messages are in memory or on disk.
  * `view: mails` shows a worker that empties the queue, and the customers who get duplicates. */
-#include "lab/app/pictures/chain.h"
+#include "lab/app/pictures/box_chain.h"
 #include "lab/app/pictures/consumers.h"
 
 enum { MIN_CAPACITY = 5000, MIN_DOTTED = 20 };

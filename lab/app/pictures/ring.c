@@ -2,12 +2,12 @@
  * `view: ring`: a lane for each server of a load balancer.  A lane has the hashes that lead to its
  * server, and then the server's users or its load.
  */
-#include "lab/app/pictures/chain.h"
+#include "lab/app/pictures/box_chain.h"
 #include "lab/app/pictures/endpoints.h"
-#include "lab/session/snapshot/look_ring.h"
-#include "lab/session/snapshot/tracks.h"
+#include "lab/session/snapshot/hash_ring.h"
+#include "lab/session/snapshot/metric_history.h"
 #include "lab/tui/ui/diagram.h"
-#include "lab/tui/ui/parts.h"
+#include "lab/tui/ui/picture_regions.h"
 #include "sim/balancer/balancer.h"
 
 enum {

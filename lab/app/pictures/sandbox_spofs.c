@@ -9,7 +9,7 @@
 #include "lab/app/model/screens.h"
 #include "lab/app/model/variants.h"
 #include "lab/base/files/alloc.h"
-#include "lab/editor/recipe.h"
+#include "lab/world_edit/world_writer.h"
 #include "lab/output/report/spof.h"
 
 /* By then, replicas have synchronized and Sentinels know each other. */

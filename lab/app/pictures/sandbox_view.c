@@ -8,7 +8,7 @@
 #include "lab/app/pictures/picture.h"
 #include "lab/app/pictures/sandbox_spofs.h"
 #include "lab/app/snapshot/snapshot.h"
-#include "lab/tui/ui/parts.h"
+#include "lab/tui/ui/picture_regions.h"
 #include "sim/engine/minmax.h"
 
 enum { KEPT_PICTURE_ROWS = 13 };

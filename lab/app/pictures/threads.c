@@ -2,7 +2,7 @@
  * first, and `view: storm` shows the retries and the requests that the client has abandoned. */
 #include <string.h>
 
-#include "lab/app/pictures/chain.h"
+#include "lab/app/pictures/box_chain.h"
 #include "lab/app/pictures/explore/explore.h"
 
 enum { MIN_QUEUE_CAPACITY = 10000 };

@@ -9,7 +9,7 @@
 #include "lab/app/clock/drive.h"
 #include "lab/app/building/panel.h"
 #include "lab/app/commands/command.h"
-#include "lab/app/compare/twins_words.h"
+#include "lab/app/compare/variant_text.h"
 #include "lab/app/model/variants.h"
 #include "lab/app/open/open.h"
 #include "lab/base/words/printable.h"

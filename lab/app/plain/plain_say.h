@@ -5,7 +5,7 @@
 #ifndef LAB_APP_PLAIN_PLAIN_SAY_H
 #define LAB_APP_PLAIN_PLAIN_SAY_H
 
-#include "lab/app/input/answer.h"
+#include "lab/app/input/command_response.h"
 #include "lab/app/model/screens.h"
 
 /* What can be typed at a question besides its answer; `?` lists it. */

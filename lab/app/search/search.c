@@ -8,7 +8,7 @@
 #include "lab/app/open/home_experiments.h"
 #include "lab/app/open/world_titles.h"
 #include "lab/base/errors.h"
-#include "lab/base/paths/places.h"
+#include "lab/base/paths/content_paths.h"
 #include "lab/cli/manual.h"
 #include "lab/course/experiment/tradeoffs.h"
 #include "lab/app/search/excerpt.h"

@@ -7,7 +7,7 @@
 #include "lab/app/history/request_log.h"
 #include "lab/app/history/rooms.h"
 #include "lab/app/model/screens.h"
-#include "lab/app/snapshot/twins_look.h"
+#include "lab/app/snapshot/variant_snapshots.h"
 
 static bool is_hidden(void *user, const char *metric)
 {

@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "lab/app/model/variants.h"
-#include "lab/app/view/sketch.h"
+#include "lab/app/view/offscreen_picture.h"
 
 enum {
     MAX_TEXT_COLUMNS = 36,

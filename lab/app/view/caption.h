@@ -3,7 +3,7 @@
 #ifndef LAB_APP_VIEW_CAPTION_H
 #define LAB_APP_VIEW_CAPTION_H
 
-#include "lab/app/view/stage.h"
+#include "lab/app/view/frame_context.h"
 
 /* Each string fits on one line of `columns`, may carry styles (lab/tui/ui/text.h),
  * is never NULL, and lasts as long as the stage.  `with_loss` adds the total of lost data. */

@@ -1,7 +1,7 @@
 /* The overlay that shows what was read from each line of a pasted chat, before it is used. */
 #include <stdio.h>
 
-#include "lab/app/chat/chat_edit.h"
+#include "lab/app/messenger/paste_edit.h"
 #include "lab/app/view/text_field.h"
 #include "lab/app/view/view.h"
 #include "lab/tui/ui/controls.h"

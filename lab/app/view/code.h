@@ -3,7 +3,7 @@
 #define LAB_APP_VIEW_CODE_H
 
 #include "lab/app/code/editor.h"
-#include "lab/app/view/stage.h"
+#include "lab/app/view/frame_context.h"
 #include "lab/tui/ui/controls.h"
 
 #define CODE_INDENT_COLUMNS 2 /* Of the continuation of a wrapped line. */
@@ -71,7 +71,8 @@ int code_border_label(struct canvas *canvas, int row, int from, int to, bool rig
 void code_heading_draw(struct stage *stage, struct canvas *canvas, struct rect line,
                        const struct code_listing *listing);
 
-/* --- Without requests (code_still.c) ---------------------------------------------------------- */
+/* --- Without requests (code_listing.c) ----------------------------------------------------------
+ */
 
 /* These are the form for Guess if `stage->open` is set, and otherwise the one for Fix. */
 int code_still_columns(const struct stage *stage, const struct code_box *box);

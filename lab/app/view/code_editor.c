@@ -4,7 +4,7 @@
 #include "lab/app/view/code.h"
 #include "lab/app/view/live.h"
 #include "lab/app/view/page.h"
-#include "lab/editor/plan.h"
+#include "lab/world_edit/plan.h"
 #include "sim/route/definition.h"
 
 enum { PANEL_COLUMNS = 53, NOTE_COLUMNS = 16, MIN_LINES = 3 };

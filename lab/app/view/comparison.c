@@ -1,7 +1,7 @@
 /* A picture that is compared with the same picture of "No change". */
 #include <string.h>
 
-#include "lab/app/view/sketch.h"
+#include "lab/app/view/offscreen_picture.h"
 
 struct comparison {
     struct stage *stage, *baseline;

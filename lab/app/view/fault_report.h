@@ -2,7 +2,7 @@
 #ifndef LAB_APP_VIEW_FAULT_REPORT_H
 #define LAB_APP_VIEW_FAULT_REPORT_H
 
-#include "lab/app/view/stage.h"
+#include "lab/app/view/frame_context.h"
 
 #define FAULT_REPORT_ROWS 2
 

@@ -2,7 +2,7 @@
 #ifndef LAB_APP_VIEW_FINDINGS_H
 #define LAB_APP_VIEW_FINDINGS_H
 
-#include "lab/app/view/stage.h"
+#include "lab/app/view/frame_context.h"
 
 enum suggested_action { SUGGEST_NOTHING, SUGGEST_COMMAND, SUGGEST_REDIRECT, SUGGEST_PUBSUB };
 

@@ -4,9 +4,9 @@
 
 #include <string.h>
 
-#include "lab/app/chat/for_chat.h"
+#include "lab/app/messenger/share_text.h"
 #include "lab/app/input/dispatch.h"
-#include "lab/app/open/linked.h"
+#include "lab/app/open/linked_run.h"
 #include "lab/tui/term/host.h"
 
 enum { LINK_TEXT_COLUMNS = 72 };

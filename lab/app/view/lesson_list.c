@@ -7,7 +7,7 @@
 #include "lab/app/open/home.h"
 #include "lab/app/open/home_experiments.h"
 #include "lab/app/view/page.h"
-#include "lab/base/paths/places.h"
+#include "lab/base/paths/content_paths.h"
 #include "lab/course/experiment/tradeoffs.h"
 
 enum { TITLE_COLUMNS = 34, HOOK_COLUMNS = 59, TOPIC_COLUMNS = 12 };

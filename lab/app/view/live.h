@@ -12,7 +12,7 @@
 #define LAB_APP_VIEW_LIVE_H
 
 #include "lab/app/view/page.h"
-#include "lab/app/view/stage.h"
+#include "lab/app/view/frame_context.h"
 #include "lab/app/view/status_bar.h"
 
 /* These remove rows from the top or the bottom of `area`, at most all of them, and return them. */

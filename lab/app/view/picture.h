@@ -2,7 +2,7 @@
 #ifndef LAB_APP_VIEW_PICTURE_H
 #define LAB_APP_VIEW_PICTURE_H
 
-#include "lab/app/view/stage.h"
+#include "lab/app/view/frame_context.h"
 #include "lab/tui/canvas/canvas.h"
 
 /* The large number that runs towards the guesses. */

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "lab/app/building/building.h"
-#include "lab/app/chat/for_chat.h"
+#include "lab/app/messenger/share_text.h"
 #include "lab/app/commands/command.h"
 #include "lab/app/input/mouse.h"
 #include "lab/app/input/paste.h"
@@ -15,7 +15,7 @@
 #include "lab/app/view/view.h"
 #include "lab/base/paths/address.h"
 #include "lab/tui/term/host.h"
-#include "lab/tui/term/wall.h"
+#include "lab/tui/term/wall_clock.h"
 
 /* A frame works for at most this much of its 33 ms, so keys never wait longer. */
 #define FRAME_WORK_NS (20 * MS_NS)

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "lab/app/view/picture.h"
-#include "lab/session/snapshot/wrong_metrics.h"
-#include "lab/tui/ui/band.h"
+#include "lab/session/snapshot/anomaly_metrics.h"
+#include "lab/tui/ui/status_layout.h"
 
 #define NAME_FIELD       0 /* In the layout, the names of the cases come before the fields. */
 #define MIN_NAME_COLUMNS 12

@@ -7,7 +7,7 @@
 #include <uninorm.h>
 #include <unistr.h>
 
-#include "lab/base/paste/heads.h"
+#include "lab/base/paste/message_headers.h"
 #include "sim/engine/hash.h"
 
 #define RAW_BYTES 2048 /* a whole text in decomposed Hangul, and its head */

@@ -5,7 +5,7 @@
 #ifndef LAB_BASE_PATHS_ADDRESS_H
 #define LAB_BASE_PATHS_ADDRESS_H
 
-#include "lab/base/paths/places.h"
+#include "lab/base/paths/content_paths.h"
 
 #define ADDRESS_NAME_BYTES 128
 #define ADDRESS_LIST_BYTES 336 /* It holds `meeting=` and four lessons with their acts. */

@@ -1,7 +1,7 @@
 /* Places by name. */
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
-#include "lab/base/paths/places.h"
+#include "lab/base/paths/content_paths.h"
 
 #include <errno.h>
 #include <stdio.h>

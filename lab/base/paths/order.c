@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "lab/base/files/input_file.h"
-#include "lab/base/paths/places.h"
+#include "lab/base/paths/content_paths.h"
 
 static size_t order_bytes_most(const char *beginning)
 {

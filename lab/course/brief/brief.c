@@ -1,12 +1,12 @@
 /* A brief's folder: finding it, reading it, giving it back. */
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
-#include "lab/course/brief/inside.h"
+#include "lab/course/brief/internal.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "lab/base/paths/places.h"
+#include "lab/base/paths/content_paths.h"
 #include "lab/output/price/price.h"
 
 enum key { KEY_BUDGET, KEY_YOURS, KEY_GIVEN, KEYS };

@@ -1,13 +1,13 @@
 /* `outage check` of a brief: its texts, and that each known design does what its name says. */
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
-#include "lab/course/brief/inside.h"
+#include "lab/course/brief/internal.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 
 #include "lab/course/lesson/check.h"
-#include "lab/base/paths/places.h"
+#include "lab/base/paths/content_paths.h"
 #include "lab/base/files/file_system.h"
 #include "lab/output/price/price.h"
 

@@ -1,5 +1,5 @@
 /* What a design costs: all its machines but the given ones. */
-#include "lab/course/brief/inside.h"
+#include "lab/course/brief/internal.h"
 
 #include "lab/output/price/price.h"
 #include "sim/machine/machine.h"

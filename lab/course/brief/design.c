@@ -2,7 +2,7 @@
  * The lines of a design.  Only those that build are ever carried out, so it writes no file and
  * moves no clock.  What its author tried in it is left out; what would change it later is refused.
  */
-#include "lab/course/brief/inside.h"
+#include "lab/course/brief/internal.h"
 
 #include <stdlib.h>
 

@@ -1,7 +1,7 @@
 /* One run of a trial.  Its needs are looked at each second, and count where they stand. */
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
-#include "lab/course/brief/inside.h"
+#include "lab/course/brief/internal.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -9,7 +9,7 @@
 #include "lab/course/experiment/check_captions.h"
 #include "lab/course/experiment/warnings.h"
 #include "lab/course/lesson/reading.h"
-#include "lab/search/orders/order_search.h"
+#include "lab/search/interleavings/order_search.h"
 #include "lab/session/language/script.h"
 
 #define MAX_MISTAKES  32

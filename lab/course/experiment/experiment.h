@@ -6,7 +6,7 @@
 #ifndef LAB_COURSE_EXPERIMENT_EXPERIMENT_H
 #define LAB_COURSE_EXPERIMENT_EXPERIMENT_H
 
-#include "lab/search/orders/race.h"
+#include "lab/search/interleavings/race.h"
 #include "lab/session/language/script_fields.h"
 
 /* What one screen shows. */

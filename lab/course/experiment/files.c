@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "lab/base/files/file_system.h"
-#include "lab/base/paths/places.h"
+#include "lab/base/paths/content_paths.h"
 #include "lab/course/experiment/experiment.h"
 #include "lab/course/experiment/tradeoffs.h"
 #include "lab/course/lesson/reading.h"

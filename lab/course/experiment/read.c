@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "lab/base/files/alloc.h"
-#include "lab/base/paths/places.h"
+#include "lab/base/paths/content_paths.h"
 #include "lab/base/words/words.h"
 #include "lab/course/experiment/loader.h"
 #include "lab/session/language/commands.h"

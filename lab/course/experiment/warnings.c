@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "lab/base/files/alloc.h"
-#include "lab/base/paths/places.h"
+#include "lab/base/paths/content_paths.h"
 #include "lab/course/experiment/run.h"
 #include "lab/course/experiment/tradeoffs.h"
 #include "lab/session/language/script.h"

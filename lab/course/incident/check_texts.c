@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/base/paths/places.h"
+#include "lab/base/paths/content_paths.h"
 #include "sim/engine/ascii.h"
 
 static void fail(struct incident_check *check, enum language language, uint32_t line,

@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "lab/course/lesson/reading.h"
-#include "lab/base/paths/places.h"
+#include "lab/base/paths/content_paths.h"
 
 #define PATH_BYTES 4096
 

@@ -14,7 +14,7 @@
 #include "lab/base/files/output_file.h"
 #include "lab/course/incident/authoring.h"
 #include "lab/course/lesson/reading.h"
-#include "lab/base/paths/places.h"
+#include "lab/base/paths/content_paths.h"
 
 #define PATH_BYTES 4096
 #define SEEDS      2 /* before it leaves the house; `outage check` tries more */

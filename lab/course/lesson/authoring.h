@@ -5,10 +5,10 @@
 #define LAB_COURSE_LESSON_AUTHORING_H
 
 #include "lab/cli/batch.h"
-#include "lab/base/paths/places.h"
+#include "lab/base/paths/content_paths.h"
 
 /* What authors write: a folder with world.lab and a text in each language.  What stands above the
- * lessons has its row in lab/authored.c, too. */
+ * lessons has its row in lab/content_types.c, too. */
 struct authored {
     const char *name;                    /* as `outage new` says it */
     enum shelf shelf;                    /* with its skeleton */

@@ -3,7 +3,7 @@
 #include "lab/base/files/alloc.h"
 #include "lab/base/words/words.h"
 #include "lab/course/lesson/check.h"
-#include "lab/session/collision/collision.h"
+#include "lab/session/race_replay/race_replay.h"
 
 #include <stdlib.h>
 #include <string.h>

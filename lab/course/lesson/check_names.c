@@ -2,7 +2,7 @@
 #include "lab/base/errors.h"
 #include "lab/base/words/words.h"
 #include "lab/course/lesson/check.h"
-#include "lab/course/lesson/own.h"
+#include "lab/course/lesson/learner_settings.h"
 #include "lab/session/language/script.h"
 
 #include <stdlib.h>

@@ -14,7 +14,7 @@
 #include "lab/session/language/text_file.h"
 #include "lab/course/lesson/annotations.h"
 #include "lab/course/lesson/reading.h"
-#include "lab/base/paths/places.h"
+#include "lab/base/paths/content_paths.h"
 #include "lab/base/files/alloc.h"
 #include "lab/base/files/file_system.h"
 

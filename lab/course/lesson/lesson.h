@@ -96,11 +96,12 @@ enum block_kind {
     BLOCK_REVEAL, /* a command that meets the goals */
     BLOCK_PRICE,  /* index of the price */
     BLOCK_SOURCE, /* ids of what was measured on the real thing */
-    BLOCK_OWN,    /* settings that the learner may change after the explanation: see own.h */
-    BLOCK_VIEW,   /* of a part of Watch: what it shows, in place of what the front matter names */
-    BLOCK_PACE,   /* of a part of Watch: its speeds (pace.h) */
-    BLOCK_CASE,   /* "killed only Redis dies": a variant of Watch, and what it is called */
-    BLOCK_WORLD   /* the lines of a `lab world` fence: see lesson_script */
+    BLOCK_OWN, /* settings that the learner may change after the explanation: see learner_settings.h
+                */
+    BLOCK_VIEW, /* of a part of Watch: what it shows, in place of what the front matter names */
+    BLOCK_PACE, /* of a part of Watch: its speeds (pace.h) */
+    BLOCK_CASE, /* "killed only Redis dies": a variant of Watch, and what it is called */
+    BLOCK_WORLD /* the lines of a `lab world` fence: see lesson_script */
 };
 struct block {
     enum block_kind kind;

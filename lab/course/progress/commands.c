@@ -8,8 +8,8 @@
 #include "lab/base/errors.h"
 #include "lab/base/files/output_file.h"
 #include "lab/base/words/printable.h"
-#include "lab/tui/term/wall.h"
-#include "lab/base/paths/places.h"
+#include "lab/tui/term/wall_clock.h"
+#include "lab/base/paths/content_paths.h"
 #include "lab/course/progress/progress.h"
 #include "lab/course/progress/retro.h"
 

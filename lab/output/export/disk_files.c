@@ -8,7 +8,7 @@
 
 #include "lab/base/errors.h"
 #include "lab/base/files/folder.h"
-#include "lab/tui/term/wall.h"
+#include "lab/tui/term/wall_clock.h"
 #include "sim/redis/journal/journal.h"
 #include "sim/redis/real_files.h"
 #include "sim/engine/need.h"

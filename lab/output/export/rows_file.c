@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "lab/output/export/document.h"
-#include "lab/output/export/telling.h"
+#include "lab/output/export/key_metrics.h"
 #include "lab/base/files/grow.h"
 
 void rows_file_open(struct rows_file *rows, FILE *to, const char *script, bool goes_back)

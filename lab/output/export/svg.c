@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "lab/tui/canvas/grapheme.h"
-#include "lab/output/export/svg_put.h"
+#include "lab/output/export/svg_attributes.h"
 
 #define FONTS                                                                                      \
     "system-ui, -apple-system, 'Segoe UI', Roboto, 'Noto Sans', 'Apple SD Gothic Neo', "           \

@@ -1,7 +1,7 @@
 /* Plots of SVG documents: axes with round steps, curves, the legend. */
 #include "lab/output/export/svg.h"
 
-#include "lab/output/export/svg_put.h"
+#include "lab/output/export/svg_attributes.h"
 
 #define TICK_ROOM 12 /* between an axis and its words */
 #define SAMPLE    52 /* of a curve, in the legend */

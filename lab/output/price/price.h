@@ -11,7 +11,7 @@
 #define LAB_OUTPUT_PRICE_PRICE_H
 
 #include "lab/session/snapshot/look.h"
-#include "lab/base/paths/places.h"
+#include "lab/base/paths/content_paths.h"
 
 #define PRICES_MOST 256 /* rows */
 
@@ -70,7 +70,8 @@ struct machine_cost cost_of_part(const struct prices *prices, const struct look 
                                  const struct part *machine);
 struct cost cost_of_look(const struct prices *prices, const struct look *look);
 
-/* --- in words (words.c) ----------------------------------------------------------------------- */
+/* --- in words (format.c) -----------------------------------------------------------------------
+ */
 
 /* "45,000", "3.50": a number of won, or of dollars as cents.  False: it is none. */
 bool money_parse_won(const char *word, uint64_t *won);

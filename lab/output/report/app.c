@@ -8,7 +8,7 @@
 #include "sim/engine/text_table.h"
 #include "sim/ledger/ledger.h"
 #include "sim/redis/store.h"
-#include "sim/client/guest.h"
+#include "sim/client/external_app.h"
 #include "sim/engine/hash.h"
 
 #define KEYS_MOST  20000u

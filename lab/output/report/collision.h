@@ -2,7 +2,7 @@
 #ifndef LAB_OUTPUT_REPORT_COLLISION_H
 #define LAB_OUTPUT_REPORT_COLLISION_H
 
-#include "lab/session/collision/collision.h"
+#include "lab/session/race_replay/race_replay.h"
 
 void collision_report(struct text *text, const struct collision *collision, enum language language);
 

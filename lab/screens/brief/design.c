@@ -9,7 +9,7 @@
 #include "lab/app/open/open.h"
 #include "lab/app/snapshot/snapshot.h"
 #include "lab/base/files/alloc.h"
-#include "lab/editor/recipe.h"
+#include "lab/world_edit/world_writer.h"
 #include "lab/screens/brief/state.h"
 #include "lab/tui/term/host.h"
 

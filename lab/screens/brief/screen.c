@@ -7,7 +7,7 @@
 #include "lab/app/input/keys.h"
 #include "lab/app/menus/faults.h"
 #include "lab/app/open/open.h"
-#include "lab/editor/remove.h"
+#include "lab/world_edit/remove.h"
 #include "lab/app/plain/plain_say.h"
 #include "lab/screens/brief/state.h"
 

@@ -72,7 +72,7 @@ const char *design_hint(const struct model *model, uint32_t index); /* NULL past
 struct cost design_monthly_cost(const struct model *model);
 extern const struct listener design_listener;
 
-/* kept.c: the progress file */
+/* storage.c: the progress file */
 char *kept_design(const struct model *model, const struct brief *brief); /* The caller frees it. */
 void kept_look(const struct model *model, const struct brief *brief, struct listed_brief *listed);
 void kept_store(struct model *model, bool passed);

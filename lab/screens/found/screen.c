@@ -11,7 +11,7 @@
 #include "lab/app/input/keys.h"
 #include "lab/app/open/home_experiments.h"
 #include "lab/app/open/open.h"
-#include "lab/base/paths/places.h"
+#include "lab/base/paths/content_paths.h"
 #include "lab/cli/manual.h"
 #include "lab/app/search/ranking.h"
 #include "lab/app/search/search.h"

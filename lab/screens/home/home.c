@@ -9,7 +9,7 @@
 #include "lab/course/lesson/annotations.h"
 #include "lab/screens/home/preview.h"
 #include "lab/screens/home/screen.h"
-#include "lab/screens/home/words.h"
+#include "lab/screens/home/labels.h"
 
 enum {
     STEPS_FROM_GUESS = 5,

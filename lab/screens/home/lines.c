@@ -7,7 +7,7 @@
 #include "lab/app/open/home.h"
 #include "lab/app/open/home_experiments.h"
 #include "lab/app/plain/plain_say.h"
-#include "lab/screens/home/words.h"
+#include "lab/screens/home/labels.h"
 
 static void say_lessons(const struct home *home, enum language language)
 {

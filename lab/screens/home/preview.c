@@ -11,7 +11,7 @@
 #include "lab/app/open/open.h"
 #include "lab/app/pictures/picture.h"
 #include "lab/app/input/update.h"
-#include "lab/base/paths/places.h"
+#include "lab/base/paths/content_paths.h"
 #include "lab/screens/home/screen.h"
 
 struct preview *preview_of(const struct model *model)

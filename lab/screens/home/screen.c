@@ -12,7 +12,7 @@
 #include "lab/app/search/results.h"
 #include "lab/app/view/lesson_list.h"
 #include "lab/base/errors.h"
-#include "lab/base/paths/places.h"
+#include "lab/base/paths/content_paths.h"
 #include "lab/screens/home/preview.h"
 #include "lab/tui/term/host.h"
 

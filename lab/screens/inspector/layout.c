@@ -3,7 +3,7 @@
 
 #include "lab/app/numbers/figures.h"
 #include "lab/screens/inspector/tab.h"
-#include "lab/session/snapshot/tracks.h"
+#include "lab/session/snapshot/metric_history.h"
 
 void draw_caption(struct canvas *canvas, struct rect *area, const char *headline,
                   const char *detail)

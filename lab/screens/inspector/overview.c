@@ -7,7 +7,7 @@
 #include "lab/app/view/chrome.h"
 #include "lab/output/price/price.h"
 #include "lab/screens/inspector/tab.h"
-#include "lab/session/snapshot/tracks.h"
+#include "lab/session/snapshot/metric_history.h"
 
 enum { MAX_SETTINGS = 256, MAX_METRICS = 256, METRICS_PER_PAGE = 5, LOG_LINES = 40 };
 

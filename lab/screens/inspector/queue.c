@@ -1,7 +1,7 @@
 /* The Queue tab: the brokers and workers of a RabbitMQ queue, and which messages each one holds. */
 #include "lab/app/diagram/system.h"
 #include "lab/screens/inspector/tab.h"
-#include "lab/session/snapshot/tracks.h"
+#include "lab/session/snapshot/metric_history.h"
 #include "sim/worker/queue_view.h"
 
 enum { MAX_MESSAGES = 240, COLUMNS_BEFORE_MESSAGES = 51 };

@@ -10,7 +10,7 @@
 #include "lab/app/model/variants.h"
 #include "lab/app/open/open.h"
 #include "lab/app/snapshot/snapshot.h"
-#include "lab/app/view/connect.h"
+#include "lab/app/view/connection_help.h"
 #include "lab/screens/inspector/tab.h"
 
 enum { BAR_ROWS_WITHOUT_SPARKLINES = 4 };

@@ -5,7 +5,7 @@
 #include "lab/app/code/editor.h"
 #include "lab/app/input/keys.h"
 #include "lab/app/pictures/endpoints.h"
-#include "lab/app/view/collision.h"
+#include "lab/app/view/race_replay.h"
 #include "lab/app/view/live.h"
 #include "lab/output/report/life.h"
 #include "lab/screens/inspector/screen.h"

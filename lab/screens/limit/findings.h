@@ -2,8 +2,8 @@
 #ifndef LAB_SCREENS_LIMIT_FINDINGS_H
 #define LAB_SCREENS_LIMIT_FINDINGS_H
 
-#include "lab/app/view/stage.h"
-#include "lab/screens/limit/walk.h"
+#include "lab/app/view/frame_context.h"
+#include "lab/screens/limit/bottleneck_rounds.h"
 
 /* "4,000 requests/s" and "4,000/s" */
 const char *findings_load(struct stage *stage, const struct walk *walk, uint64_t load);

@@ -4,7 +4,7 @@
 
 #include <stdbool.h>
 
-#include "lab/screens/limit/walk.h"
+#include "lab/screens/limit/bottleneck_rounds.h"
 #include "sim/engine/resource.h"
 
 /* Returns false if the latency shows the limit better than any resource. */

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "lab/app/chat/chat_step.h"
+#include "lab/app/messenger/paste_preview.h"
 #include "lab/app/open/open.h"
 #include "lab/app/snapshot/snapshot.h"
 #include "lab/base/paste/answers.h"

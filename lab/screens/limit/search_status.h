@@ -4,8 +4,8 @@
 
 #include <stdint.h>
 
-#include "lab/app/view/stage.h"
-#include "lab/screens/limit/walk.h"
+#include "lab/app/view/frame_context.h"
+#include "lab/screens/limit/bottleneck_rounds.h"
 #include "lab/tui/ui/text.h"
 
 /* Needs 3 rows. */

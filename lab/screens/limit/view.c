@@ -6,9 +6,9 @@
 #include "lab/screens/limit/chart.h"
 #include "lab/screens/limit/saturation.h"
 #include "lab/screens/limit/search_status.h"
-#include "lab/search/limit/cures.h"
-#include "lab/search/limit/wall.h"
-#include "lab/tui/ui/band.h"
+#include "lab/search/limit/mitigations.h"
+#include "lab/search/limit/bottleneck.h"
+#include "lab/tui/ui/status_layout.h"
 
 #define WORDS_BYTES 1024
 

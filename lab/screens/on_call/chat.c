@@ -4,9 +4,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "lab/app/chat/chat_step.h"
+#include "lab/app/messenger/paste_preview.h"
 #include "lab/screens/on_call/screen.h"
-#include "lab/session/share/link_line.h"
+#include "lab/session/share/result_line.h"
 
 #define SAME_EVENING_MS (UINT64_C(6) * 60 * 60 * 1000)
 

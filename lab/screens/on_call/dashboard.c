@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "lab/app/view/status_bar.h"
-#include "lab/tui/ui/band.h"
+#include "lab/tui/ui/status_layout.h"
 
 enum { MAX_ALERTS = 32, MAX_SAMPLES = 128, CHART_GUTTER = 7 };
 

@@ -1,5 +1,5 @@
 /* What the screens of on call draw with. Until the retrospective, all of it comes through
- * lab/course/incident/play/call.h, which reveals only what an on-call engineer could know. */
+ * lab/course/incident/play/on_call.h, which reveals only what an on-call engineer could know. */
 #ifndef LAB_SCREENS_ON_CALL_DRAW_H
 #define LAB_SCREENS_ON_CALL_DRAW_H
 
@@ -81,7 +81,8 @@ void link_count(struct model *model, int by);
 void link_follow(struct model *model);
 void console_submit(struct model *model); /* What Enter does (screen.c). */
 
-/* --- known.c: what the commands have revealed ------------------------------------------------- */
+/* --- revealed_facts.c: what the commands have revealed
+ * ------------------------------------------------- */
 
 int known_index(const struct on_call *call, const char *name); /* -1 if it has not appeared. */
 /* Takes in the transcript from the entry `first` on. */

@@ -5,7 +5,7 @@
 
 #include "lab/app/input/keys.h"
 #include "lab/app/view/lesson_list.h"
-#include "lab/base/paths/places.h"
+#include "lab/base/paths/content_paths.h"
 #include "lab/screens/on_call/draw.h"
 
 enum { GROUP_ROWS = 3 };

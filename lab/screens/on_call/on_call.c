@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "lab/app/chat/for_chat.h"
+#include "lab/app/messenger/share_text.h"
 #include "lab/app/open/open.h"
 #include "lab/base/files/alloc.h"
 #include "lab/screens/on_call/draw.h"

@@ -1,4 +1,5 @@
-/* Opens an incident (lab/course/incident/play/call.h), runs its clock, and follows its stages. */
+/* Opens an incident (lab/course/incident/play/on_call.h), runs its clock, and follows its stages.
+ */
 #ifndef LAB_SCREENS_ON_CALL_ON_CALL_H
 #define LAB_SCREENS_ON_CALL_ON_CALL_H
 

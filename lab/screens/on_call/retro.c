@@ -5,7 +5,7 @@
 
 #include "lab/app/pictures/map.h"
 #include "lab/app/view/lesson_list.h"
-#include "lab/course/incident/play/nights.h"
+#include "lab/course/incident/play/shared_results.h"
 #include "lab/session/snapshot/metric_name.h"
 
 enum { MAX_MOMENTS = 256, MAX_WAYS = 32, LOSS_COLUMNS = 10, TEXT_BYTES = 4096 };

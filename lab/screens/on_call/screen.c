@@ -8,7 +8,7 @@
 #include "lab/app/input/keys.h"
 #include "lab/app/input/prompt.h"
 #include "lab/app/open/open.h"
-#include "lab/course/incident/play/nights.h"
+#include "lab/course/incident/play/shared_results.h"
 #include "lab/screens/on_call/on_call.h"
 
 /* --- the page --------------------------------------------------------------------------------- */

@@ -5,7 +5,7 @@
 #include "lab/app/model/screens.h"
 #include "lab/course/incident/play/group.h"
 #include "lab/course/incident/play/retro.h"
-#include "lab/course/incident/play/shelf.h"
+#include "lab/course/incident/play/incident_list.h"
 
 #define ONCALL_OFFERS_MAX 64
 #define KNOWN_MAX         48

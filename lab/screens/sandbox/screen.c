@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "lab/app/input/keys.h"
-#include "lab/app/input/list_return.h"
+#include "lab/app/input/sandbox_return.h"
 #include "lab/app/open/open.h"
 #include "lab/app/pictures/sandbox_spofs.h"
 #include "lab/app/pictures/sandbox_view.h"

@@ -4,7 +4,7 @@
 
 #include "lab/app/open/open.h"
 #include "lab/app/open/home_experiments.h"
-#include "lab/base/paths/places.h"
+#include "lab/base/paths/content_paths.h"
 #include "lab/base/words/words.h"
 #include "lab/screens/sandbox/screen.h"
 #include "lab/session/language/text_file.h"

@@ -7,7 +7,7 @@
 
 #include "lab/app/model/screens.h"
 #include "lab/app/open/world_titles.h"
-#include "lab/base/paths/places.h"
+#include "lab/base/paths/content_paths.h"
 
 #define SANDBOX_MAX        256
 #define SANDBOX_FIRST_FILE 1 /* The row before it starts from scratch. */

@@ -7,7 +7,7 @@
 #include "lab/app/menus/menu.h"
 #include "lab/app/input/prompt.h"
 #include "lab/app/open/open.h"
-#include "lab/editor/remove.h"
+#include "lab/world_edit/remove.h"
 #include "sim/engine/need.h"
 #include "lab/session/language/script.h"
 

@@ -3,7 +3,7 @@
 
 #include "lab/app/model/variants.h"
 #include "lab/app/pictures/map.h"
-#include "lab/app/compare/twins_words.h"
+#include "lab/app/compare/variant_text.h"
 #include "lab/screens/world/panels.h"
 
 enum { MAX_OTHER_VARIANTS = 3 };

@@ -6,8 +6,8 @@
 #include "lab/app/building/panel.h"
 #include "lab/app/numbers/metric_labels.h"
 #include "lab/session/language/script.h"
-#include "lab/session/typed.h"
-#include "lab/session/snapshot/tracks.h"
+#include "lab/session/input_history.h"
+#include "lab/session/snapshot/metric_history.h"
 #include "lab/session/snapshot/metric_name.h"
 #include "sim/engine/trace.h"
 

@@ -2,10 +2,10 @@
 #include "lab/screens/world/screen.h"
 
 #include "lab/app/input/keys.h"
-#include "lab/app/input/list_return.h"
+#include "lab/app/input/sandbox_return.h"
 #include "lab/app/menus/faults.h"
 #include "lab/app/model/variants.h"
-#include "lab/app/open/linked.h"
+#include "lab/app/open/linked_run.h"
 #include "lab/app/menus/menu.h"
 #include "lab/screens/world/suggestion.h"
 #include "lab/app/pictures/sandbox_view.h"

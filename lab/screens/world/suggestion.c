@@ -8,8 +8,8 @@
 #include "lab/app/model/variants.h"
 #include "lab/app/view/findings.h"
 #include "lab/app/view/live.h"
-#include "lab/editor/add.h"
-#include "lab/editor/wiring.h"
+#include "lab/world_edit/add.h"
+#include "lab/world_edit/wiring.h"
 #include "lab/tui/ui/controls.h"
 
 static struct plan suggested_plan; /* It is too large for the stack. */

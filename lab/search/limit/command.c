@@ -10,7 +10,7 @@
 #include "lab/import/import.h"
 #include "lab/session/runner/runner.h"
 #include "lab/search/limit/report.h"
-#include "lab/tui/term/wall.h"
+#include "lab/tui/term/wall_clock.h"
 
 #define WORDS_MAX    256 /* of one option */
 #define REPORT_BYTES 65536

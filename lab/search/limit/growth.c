@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "lab/base/files/alloc.h"
-#include "lab/search/limit/bench.h"
+#include "lab/search/limit/trial_pool.h"
 #include "sim/engine/container.h"
 #include "sim/machine/machine.h"
 #include "sim/net/tcp/tcp.h"

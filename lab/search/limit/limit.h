@@ -145,7 +145,8 @@ void limit_script_add(struct text *text, const struct limit_search *search, uint
                       uint32_t moved);
 void limit_close(struct limit_search *search); /* at any time */
 
-/* --- in words: say.c ---------------------------------------------------------------------------
+/* --- in words: summary_text.c
+ * ---------------------------------------------------------------------------
  */
 
 uint64_t limit_about(uint64_t load); /* It rounds down to three digits: 3,847 is 3,840. */

@@ -1,11 +1,11 @@
 /* Which steps are asked for, and what they tell: the load is doubled, then the gap is halved. */
 #include <string.h>
 
-#include "lab/search/limit/bench.h"
-#include "lab/search/limit/cures.h"
-#include "lab/search/limit/gap.h"
+#include "lab/search/limit/trial_pool.h"
+#include "lab/search/limit/mitigations.h"
+#include "lab/search/limit/bisection.h"
 #include "lab/search/limit/verify.h"
-#include "lab/search/limit/wall.h"
+#include "lab/search/limit/bottleneck.h"
 
 #define AHEAD_MOST    3          /* steps that are begun before they are needed */
 #define HELPS_MOST    8          /* so often the load generator gets more */

@@ -7,8 +7,8 @@
 #include "lab/base/words/printable.h"
 #include "lab/import/import.h"
 #include "lab/output/export/json.h"
-#include "lab/search/limit/cures.h"
-#include "lab/search/limit/wall.h"
+#include "lab/search/limit/mitigations.h"
+#include "lab/search/limit/bottleneck.h"
 #include "sim/engine/text_table.h"
 
 #define LABEL_CELLS 17

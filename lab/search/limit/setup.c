@@ -5,7 +5,7 @@
 
 #include "lab/base/files/grow.h"
 #include "lab/session/language/commands.h"
-#include "lab/search/limit/bench.h"
+#include "lab/search/limit/trial_pool.h"
 #include "sim/engine/need.h"
 #include "sim/client/client.h"
 

@@ -1,8 +1,8 @@
 /* Retests the limit with longer runs and other seeds, and lowers it if one fails.  See verify.h. */
 #include "lab/search/limit/verify.h"
 
-#include "lab/search/limit/gap.h"
-#include "lab/search/limit/wall.h"
+#include "lab/search/limit/bisection.h"
+#include "lab/search/limit/bottleneck.h"
 
 #define SHORT_SEED_NS      (500 * MS_NS)
 #define VERIFY_SMALL_STEPS 3 /* Chance seldom explains more, so each further step is doubled. */

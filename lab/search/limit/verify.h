@@ -5,7 +5,7 @@
 #ifndef LAB_SEARCH_LIMIT_VERIFY_H
 #define LAB_SEARCH_LIMIT_VERIFY_H
 
-#include "lab/search/limit/bench.h"
+#include "lab/search/limit/trial_pool.h"
 
 /* Lowers the result's limit until it is verified.  `first` is the first seed's full run at that
  * limit.  Returns false while a run is missing, as step.h describes. */

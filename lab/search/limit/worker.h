@@ -3,7 +3,7 @@
 #define LAB_SEARCH_LIMIT_WORKER_H
 
 #include "lab/search/limit/backlogs.h"
-#include "lab/search/limit/bench.h"
+#include "lab/search/limit/trial_pool.h"
 
 #define TICK_NS   (100 * MS_NS) /* between two looks at what waits */
 #define SETTLE_NS (5 * SECOND_NS)
@@ -104,7 +104,8 @@ int64_t step_count_requests(const struct limit_worker *worker);
 /* Records the fewest free ports, and calls the step's own observer. */
 void step_observe(struct limit_worker *worker);
 
-/* --- wave.c ----------------------------------------------------------------------------------- */
+/* --- overload_trial.c
+ * ----------------------------------------------------------------------------------- */
 void wave_tick(struct limit_worker *worker);
 
 /* --- usage.c ---------------------------------------------------------------------------------- */

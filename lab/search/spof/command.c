@@ -16,8 +16,8 @@
 #include "lab/output/export/json.h"
 #include "lab/base/files/program.h"
 #include "lab/base/files/thread.h"
-#include "lab/tui/term/wall.h"
-#include "lab/search/spof/worst.h"
+#include "lab/tui/term/wall_clock.h"
+#include "lab/search/spof/worst_case.h"
 #include "lab/session/runner/runner.h"
 
 #define REPORT_BYTES   1048576

@@ -3,7 +3,7 @@
 
 #include "lab/output/export/json.h"
 #include "lab/base/words/printable.h"
-#include "lab/search/spof/worst.h"
+#include "lab/search/spof/worst_case.h"
 
 #define WORDS_BYTES 262144 /* of one set: its command has each --set */
 

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "lab/base/files/grow.h"
-#include "lab/search/spof/try.h"
+#include "lab/search/spof/trial.h"
 #include "lab/session/runner/runner.h"
 
 /* --- what is tried ---------------------------------------------------------------------------- */

@@ -2,7 +2,7 @@
 #ifndef LAB_SEARCH_SPOF_SEARCH_H
 #define LAB_SEARCH_SPOF_SEARCH_H
 
-#include "lab/search/spof/worst.h"
+#include "lab/search/spof/worst_case.h"
 
 #define WORST_GAPS_MAX 4
 
@@ -34,7 +34,8 @@ bool worst_goes_on(struct worst_search *search);
 bool worst_fail(struct worst_search *search, const char *place, const struct error *error);
 bool worst_refuse(struct worst_search *search, const char *place, const char *en, const char *ko);
 
-/* --- try.c ------------------------------------------------------------------------------------ */
+/* --- trial.c ------------------------------------------------------------------------------------
+ */
 
 /* Advances `settled`.  Returns false if the search has ended. */
 bool worst_settle_until(struct worst_search *search, uint64_t until_ns);

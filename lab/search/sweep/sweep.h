@@ -109,7 +109,7 @@ void sweep_line_put(FILE *file, const struct sweep_columns *columns, const struc
 /* Reads such lines, in any order, with headers anywhere.  False with the error and its line. */
 bool sweep_lines_read(struct sweep_results *results, FILE *file, struct error *error);
 
-/* --- sweep_table.c, sweep_document.c, sweep_chart.c, sweep_form.c
+/* --- sweep_table.c, sweep_document.c, sweep_chart.c, sweep_output.c
  * ------------------------------------------- */
 void sweep_table(const struct sweep_results *results, enum language language);
 void sweep_json(FILE *file, const struct sweep_results *results);

@@ -6,7 +6,7 @@
 
 #include "lab/base/errors.h"
 #include "lab/search/sweep/sweep_plan.h"
-#include "lab/output/export/telling.h"
+#include "lab/output/export/key_metrics.h"
 
 struct look {
     const struct sweep_plan *plan;

@@ -107,7 +107,8 @@ struct sweep_outcome *sweep_run_end(struct sweep_running *running); /* frees `ru
 struct session_options sweep_options(const struct sweep_plan *plan, const char *const *sets,
                                      uint64_t seed);
 
-/* --- sweep_crew.c ----------------------------------------------------------------------------- */
+/* --- sweep_scheduler.c
+ * ----------------------------------------------------------------------------- */
 
 /* Makes all runs of the plan on its threads and hands the outcomes over in their order, on the
  * caller's thread.  False: `take` said no, or a person or the system ended it (sweep_signal). */

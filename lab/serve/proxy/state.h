@@ -2,7 +2,7 @@
 #ifndef LAB_SERVE_PROXY_STATE_H
 #define LAB_SERVE_PROXY_STATE_H
 
-#include "lab/serve/proxy/through.h"
+#include "lab/serve/proxy/fault_proxy.h"
 
 #define PIECE_BYTES (64u << 10)
 #define DUE_NEVER   UINT64_MAX
@@ -72,7 +72,7 @@ static inline uint32_t link_tag(uint32_t index, unsigned side)
     return TARGETS_MAX + index * SIDES + side;
 }
 
-/* due.c: when link_pump runs next; DUE_NEVER: at the next event of its sockets. */
+/* ready_queue.c: when link_pump runs next; DUE_NEVER: at the next event of its sockets. */
 void link_due(struct through *through, struct link *link, uint64_t due_ns);
 
 /* link.c */

@@ -6,7 +6,7 @@
 
 #include "lab/session/history/history.h"
 #include "lab/session/history/pool.h"
-#include "lab/session/history/tape.h"
+#include "lab/session/history/external_input_log.h"
 
 #define MARKS_MAX 256
 

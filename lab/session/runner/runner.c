@@ -6,7 +6,7 @@
 #include "lab/base/files/alloc.h"
 #include "lab/base/files/program.h"
 #include "lab/base/files/thread.h"
-#include "lab/tui/term/wall.h"
+#include "lab/tui/term/wall_clock.h"
 
 #define POLL_MS    100
 #define NO_FAILURE UINT64_MAX

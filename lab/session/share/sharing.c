@@ -8,7 +8,7 @@
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
 #include "lab/base/words/words.h"
-#include "lab/session/share/heard_write.h"
+#include "lab/session/share/external_input_write.h"
 #include "lab/session/snapshot.h"
 
 typedef void line_writer(void *user, const char *line);

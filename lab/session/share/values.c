@@ -6,7 +6,7 @@
 
 #include "lab/base/files/alloc.h"
 #include "sim/net/redis_string.h"
-#include "sim/redis/query/query.h"
+#include "sim/redis/commands/query.h"
 #include "sim/engine/hash.h"
 
 /* --- which words ------------------------------------------------------------------------------ */

@@ -7,7 +7,7 @@
 #ifndef LAB_SESSION_SHARE_VALUES_H
 #define LAB_SESSION_SHARE_VALUES_H
 
-#include "sim/client/guest.h"
+#include "sim/client/external_app.h"
 
 struct values;
 struct values *values_open(void); /* NULL: no memory */

@@ -5,20 +5,20 @@
 #ifndef LAB_SESSION_SNAPSHOT_LOOK_H
 #define LAB_SESSION_SNAPSHOT_LOOK_H
 
-#include "lab/session/snapshot/look_code.h"
-#include "lab/session/snapshot/look_fan_out.h"
-#include "lab/session/snapshot/look_processes.h"
-#include "lab/session/snapshot/look_ring.h"
-#include "lab/session/snapshot/look_ids.h"
-#include "lab/session/snapshot/look_shards.h"
-#include "lab/session/snapshot/look_waits.h"
+#include "lab/session/snapshot/routes.h"
+#include "lab/session/snapshot/fan_out.h"
+#include "lab/session/snapshot/processes.h"
+#include "lab/session/snapshot/hash_ring.h"
+#include "lab/session/snapshot/generated_ids.h"
+#include "lab/session/snapshot/shards.h"
+#include "lab/session/snapshot/waits.h"
 #include "lab/session/snapshot/metric_name.h"
 #include "lab/session/snapshot/status.h"
 #include "sim/ledger/ledger.h"
-#include "sim/machine/coming.h"
+#include "sim/machine/next_fault.h"
 #include "sim/server/server.h"
 #include "sim/sim.h"
-#include "sim/client/sight.h"
+#include "sim/client/user_view.h"
 #include "sim/sql/history_view.h"
 
 #define LOOK_PARTS   256
@@ -93,7 +93,7 @@ struct chart {
     } recent[4];
 };
 
-/* For each part the figures over time that its kind lists (struct over_time): tracks.h. */
+/* For each part the figures over time that its kind lists (struct over_time): metric_history.h. */
 struct tracks {
     struct chart *all; /* "cache.keys" */
     uint32_t count, room;
@@ -135,7 +135,7 @@ void look_release(struct look *look);
 typedef bool look_hidden(void *user, const char *metric);
 void look_take(struct look *look, struct world *world, look_hidden *hidden, void *user);
 
-/* Of look_take: families and calls (look_calls.c). */
+/* Of look_take: families and calls (call_graph.c). */
 void look_take_calls(struct look *look, struct world *world);
 
 /* Charts: names once, then samples; look_samples_back drops those later than now_ns. */

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/session/snapshot/wrong_metrics.h"
+#include "lab/session/snapshot/anomaly_metrics.h"
 #include "sim/client/client.h"
 #include "sim/ledger/ledger.h"
 

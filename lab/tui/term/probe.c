@@ -11,7 +11,7 @@
 #include <unistd.h>
 
 #include "lab/tui/canvas/grapheme.h"
-#include "lab/tui/term/wall.h"
+#include "lab/tui/term/wall_clock.h"
 
 /* Reads "ESC [ row ; column R" out of what else is typed. */
 struct listening {

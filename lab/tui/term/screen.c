@@ -19,7 +19,7 @@
 
 #include "lab/tui/canvas/grapheme.h"
 #include "lab/tui/term/crash.h"
-#include "lab/tui/term/pens.h"
+#include "lab/tui/term/color_pairs.h"
 #include "lab/tui/term/probe.h"
 
 static struct {

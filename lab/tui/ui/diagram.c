@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "lab/tui/ui/parts.h"
+#include "lab/tui/ui/picture_regions.h"
 #include "sim/engine/text.h"
 
 enum { MIN_WIRE_COLUMNS = 3, MAX_BOX_ROWS = 10, MIN_PADDED_COLUMNS = 20 };

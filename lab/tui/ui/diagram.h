@@ -57,9 +57,10 @@ struct ui_box {
     const char *lines[UI_BOX_LINES];       /* Muted by default; the most important comes first. */
     const char *short_lines[UI_BOX_LINES]; /* Each replaces its line in a narrow box. */
     enum ui_topic topics[UI_BOX_LINES];
-    struct ui_meter meter;        /* Drawn if it has a total. */
-    struct ui_dots dots;          /* Drawn if it has a capacity. */
-    const char *name, *component; /* What a callout may call it (parts.h); either may be NULL. */
+    struct ui_meter meter; /* Drawn if it has a total. */
+    struct ui_dots dots;   /* Drawn if it has a capacity. */
+    const char *name,
+        *component; /* What a callout may call it (picture_regions.h); either may be NULL. */
     /* The widths that its short and its full lines need.  ui_chain measures them unless they are
      * set, so a copy of another box's gives this one the same place. */
     int min_columns, full_columns;

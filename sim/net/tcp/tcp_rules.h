@@ -1,5 +1,5 @@
 /*
- * TCP: the small rules that the long path and the short one (tcp_short.c) share.
+ * TCP: the small rules that the long path and the short one (tcp_fast_path.c) share.
  */
 #ifndef SIM_NET_TCP_TCP_RULES_H
 #define SIM_NET_TCP_TCP_RULES_H

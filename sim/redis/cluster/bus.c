@@ -7,7 +7,7 @@
  */
 #include "sim/net/connector.h"
 #include "sim/net/payload.h"
-#include "sim/net/post.h"
+#include "sim/net/bus_message.h"
 #include "sim/net/protocol.h"
 #include "sim/redis/store_state.h"
 

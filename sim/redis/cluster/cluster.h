@@ -26,7 +26,7 @@ enum bus_type {
     BUS_AUTH_ACK,     /* a master's vote */
     BUS_UPDATE,       /* the receiver claims slots that another node owns now */
     BUS_MFSTART,      /* a replica starts a manual failover: the master pauses writes */
-    BUS_PUBLISH,      /* the payload is a message of a chat (sim/net/post.h) */
+    BUS_PUBLISH,      /* the payload is a message of a chat (sim/net/bus_message.h) */
     BUS_END
 };
 
@@ -194,10 +194,12 @@ void bus_socket(struct world *world, uint32_t id, uint32_t connection, enum sock
 bool bus_is_message(const struct message *message);
 extern const struct protocol cluster_protocol;
 
-/* --- hear.c ----------------------------------------------------------------------------------- */
+/* --- gossip.c -----------------------------------------------------------------------------------
+ */
 void bus_hear(struct world *world, uint32_t id, uint32_t connection, const struct message *message);
 
-/* --- fail.c: who is down ---------------------------------------------------------------------- */
+/* --- failure_detection.c: who is down
+ * ---------------------------------------------------------------------- */
 void report_add(struct world *world, uint32_t id, uint32_t about, uint32_t by);
 void report_forget(struct world *world, uint32_t id, uint32_t about, uint32_t by);
 uint32_t report_count(struct world *world, uint32_t id, uint32_t about);
@@ -216,7 +218,8 @@ void cluster_replace_master(struct world *world, uint32_t id);
 /* A configEpoch above all that this node knows. */
 void cluster_take_epoch(struct world *world, uint32_t id);
 
-/* --- manual.c: CLUSTER FAILOVER --------------------------------------------------------------- */
+/* --- manual_failover.c: CLUSTER FAILOVER
+ * --------------------------------------------------------------- */
 enum manual_way {
     MANUAL_AGREED,  /* the master stops its writes first */
     MANUAL_FORCE,   /* without the master, with the votes of most masters */
@@ -240,12 +243,13 @@ enum resp_type cluster_refuses(const struct world *world, uint32_t id, uint32_t 
 /* CLUSTER SLOTS: the answer, with its ranges. */
 struct message cluster_slots_answer(struct world *world, uint32_t id, bool of_replicas);
 
-/* --- tell.c: CLUSTER ... ---------------------------------------------------------------------- */
+/* --- cluster_command.c: CLUSTER ...
+ * ---------------------------------------------------------------------- */
 struct query;
 /* NULL: it is in none, and the answer says so. */
 const struct cluster *cluster_asked(struct query *query);
 
-/* --- elsewhere.c ------------------------------------------------------------------------------ */
+/* --- redirect.c ------------------------------------------------------------------------------ */
 /* Another node has the command's keys, or nobody answers for them: the answer says so. */
 bool cluster_query_elsewhere(struct query *query);
 /* The slot of all its keys, or of those that EXEC runs. */

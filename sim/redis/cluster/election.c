@@ -124,7 +124,7 @@ void cluster_replace_master(struct world *world, uint32_t id)
     manual_end(world, id);
 }
 
-/* Without votes: other nodes may choose the same epoch, and part later (epoch_part in hear.c). */
+/* Without votes: other nodes may choose the same epoch, and part later (epoch_part in gossip.c). */
 void cluster_take_epoch(struct world *world, uint32_t id)
 {
     struct cluster *cluster = cluster_of(world, id);

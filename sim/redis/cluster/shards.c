@@ -1,7 +1,7 @@
 /*
  * CLUSTER SLOTS and CLUSTER SHARDS: which slots are where (cluster.c of Redis 7.0.15).
  */
-#include "sim/redis/query/query.h"
+#include "sim/redis/commands/query.h"
 
 struct telling {
     struct query *query;

@@ -50,7 +50,8 @@ void resp_time(struct output *output, uint64_t time_ms);
 /* The keys of a base that is a log itself (aof-use-rdb-preamble no): a part_writer. */
 void base_write(struct output *output, void *what);
 
-/* --- log.c: an incremental file --------------------------------------------------------------- */
+/* --- aof_file.c: an incremental file
+ * --------------------------------------------------------------- */
 void log_write_parts(struct output *output, struct writing *writing);
 
 #endif

@@ -4,7 +4,7 @@
  */
 #include "sim/redis/persistence/at_risk.h"
 
-#include "sim/machine/coming.h"
+#include "sim/machine/next_fault.h"
 #include "sim/redis/persistence/aof_files.h"
 #include "sim/redis/store_state.h"
 

@@ -3,8 +3,8 @@
  */
 #include <string.h>
 
-#include "sim/net/served.h"
-#include "sim/redis/query/query.h"
+#include "sim/net/external_ports.h"
+#include "sim/redis/commands/query.h"
 
 #define WAIT_MS_MOST 1000000000000 /* what the clock can hold */
 

@@ -5,7 +5,7 @@
  * replicationHandleMasterDisconnection of Redis 7.0 (replication.c).
  */
 #include "sim/net/connector.h"
-#include "sim/net/post.h"
+#include "sim/net/bus_message.h"
 #include "sim/redis/store_state.h"
 
 bool repl_is_link(const struct world *world, uint32_t id, uint32_t connection)

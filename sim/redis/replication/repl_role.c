@@ -6,7 +6,7 @@
  * redis.min-replicas.1.
  */
 #include "sim/redis/persistence/aof_files.h"
-#include "sim/redis/query/query.h"
+#include "sim/redis/commands/query.h"
 
 #define PING_BYTES    14u
 #define BACKLOG_TTL_S 3600u /* repl-backlog-ttl */

@@ -4,9 +4,9 @@
  * feedReplicationBuffer, incrementalTrimReplicationBacklog, beforeSleep of Redis 7.0
  * (replication.c, server.c); TRUTH redis.repl-stop.1, redis.resync.1.
  */
-#include "sim/net/post.h"
+#include "sim/net/bus_message.h"
 #include "sim/net/way.h"
-#include "sim/redis/query/query.h"
+#include "sim/redis/commands/query.h"
 
 #define RING_FIRST   64u
 #define BLOCK_BYTES  16384u /* PROTO_REPLY_CHUNK_BYTES: the backlog goes block by block */

@@ -4,7 +4,7 @@
  *
  * failoverCommand, updateFailoverStatus, abortFailover of Redis 7.0 (replication.c).
  */
-#include "sim/redis/query/query.h"
+#include "sim/redis/commands/query.h"
 
 static struct takeover *takeover_of(const struct world *world, uint32_t id)
 {

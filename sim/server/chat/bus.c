@@ -1,7 +1,7 @@
 /* Who the bus of a server is, and what is published there. */
 #include "sim/server/chat/bus.h"
 
-#include "sim/net/post.h"
+#include "sim/net/bus_message.h"
 #include "sim/net/resp.h"
 #include "sim/sentinel/sentinel.h"
 #include "sim/server/server_state.h"

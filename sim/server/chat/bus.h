@@ -12,7 +12,7 @@
 
 #include "sim/kafka/topic.h"
 #include "sim/rabbitmq/amqp_exchange.h"
-#include "sim/server/chat/bus_rows.h"
+#include "sim/server/chat/bus_parameters.h"
 
 enum subscription_state {
     SUBSCRIPTION_NONE,

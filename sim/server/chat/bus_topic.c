@@ -1,7 +1,7 @@
 /* A Kafka as the bus of chat servers: each publishes to its topic, and reads all of it. */
-#include "sim/kafka/log.h"
+#include "sim/kafka/broker.h"
 #include "sim/net/failure.h"
-#include "sim/net/post.h"
+#include "sim/net/bus_message.h"
 #include "sim/server/server_state.h"
 
 #define TICK_NS (100 * MS_NS)

@@ -1,8 +1,8 @@
 /* The server side of reliable chat: it acknowledges messages and answers catch-up requests. */
 #include "sim/kubernetes/fleet.h"
 #include "sim/net/payload.h"
-#include "sim/net/post.h"
-#include "sim/route/served.h"
+#include "sim/net/bus_message.h"
+#include "sim/route/process_routes.h"
 #include "sim/server/server_state.h"
 #include "sim/sql/history.h"
 

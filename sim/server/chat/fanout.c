@@ -7,7 +7,7 @@
  * up to the high-water mark, past which it is dropped or the reader is closed, as with Netty's
  * isWritable; or it is kept whatever it comes to, as ws does under Node (TRUTH ws.slow.*).
  */
-#include "sim/net/post.h"
+#include "sim/net/bus_message.h"
 #include "sim/server/server_state.h"
 
 /* Written at once, then the CPU works on: a larger room's frames are not all at one moment on the

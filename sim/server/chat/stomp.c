@@ -1,6 +1,6 @@
 /* The inbound and outbound pools of a STOMP server, and the simple broker between them. */
 #include "sim/engine/minmax.h"
-#include "sim/net/post.h"
+#include "sim/net/bus_message.h"
 #include "sim/server/server_state.h"
 
 enum {

@@ -6,7 +6,7 @@
  * or with Lettuce's backoff.
  */
 #include "sim/net/payload.h"
-#include "sim/net/post.h"
+#include "sim/net/bus_message.h"
 #include "sim/net/resp.h"
 #include "sim/sentinel/sentinel.h"
 #include "sim/server/server_state.h"

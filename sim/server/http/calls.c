@@ -1,6 +1,6 @@
 /*
  * What a request needs from other processes: its route or shorthand (sim/route), and the calls to
- * the session store, the bus and health indicators (sim/call).
+ * the session store, the bus and health indicators (sim/outbound).
  */
 #include "sim/ledger/anomalies.h"
 #include "sim/ledger/ledger.h"

@@ -1,10 +1,11 @@
-/* The dependencies of a server, and how its requests call them through sim/route and sim/call. */
+/* The dependencies of a server, and how its requests call them through sim/route and sim/outbound.
+ */
 #ifndef SIM_SERVER_CALLS_H
 #define SIM_SERVER_CALLS_H
 
-#include "sim/call/idle.h"
-#include "sim/call/lettuce.h"
-#include "sim/route/served.h"
+#include "sim/outbound/idle.h"
+#include "sim/outbound/lettuce.h"
+#include "sim/route/process_routes.h"
 #include "sim/route/shorthand.h"
 #include "sim/server/server.h"
 

@@ -1,7 +1,7 @@
 /*
  * concurrency_limit=gradient2: each answer moves the limit by how long it took against the usual.
  */
-#include "sim/server/http/admit.h"
+#include "sim/server/http/admission.h"
 
 #define ONE          1000000ull
 #define LEAST        (20 * ONE)

@@ -1,7 +1,7 @@
 /*
  * A request or a frame is read: it becomes a job, and waits for a thread or is turned away.
  */
-#include "sim/net/post.h"
+#include "sim/net/bus_message.h"
 #include "sim/server/server_state.h"
 
 static void request_got(struct world *world, uint32_t id, struct job *j, struct channel *s,

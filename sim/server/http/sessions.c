@@ -4,7 +4,7 @@
  * Where the session lives decides who knows it: one server's memory, or a store that all servers
  * ask (spring.session.store-type=redis).  A request whose session is not known is answered 401, and
  * the visitor's next one logs in anew, which ends the login before.  Sentinels may be named in
- * place of the store: each new connection asks them for the master (sim/call).
+ * place of the store: each new connection asks them for the master (sim/outbound).
  */
 #include "sim/net/resp.h"
 #include "sim/server/server_state.h"

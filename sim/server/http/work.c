@@ -6,7 +6,7 @@
  * waits outside (external, then calls.c) does not hold the loop, unless external_blocks; when it is
  * back it needs a turn to write its answer.
  */
-#include "sim/net/post.h"
+#include "sim/net/bus_message.h"
 #include "sim/net/resp.h"
 #include "sim/server/server_state.h"
 

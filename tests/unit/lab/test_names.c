@@ -3,7 +3,7 @@
 
 #include "lab/app/open/home_experiments.h"
 #include "lab/base/files/file_system.h"
-#include "lab/bridge.h"
+#include "lab/page_bridge.h"
 #include "lab/cli/manual.h"
 #include "lab/open.h"
 #include "lab/screens.h"

@@ -5,7 +5,7 @@
 
 #include "lab/course/progress/retired.h"
 #include "lab/screens/lesson/flow/save.h"
-#include "lab/screens/lesson/meeting/acts.h"
+#include "lab/screens/lesson/meeting/scenarios.h"
 #include "lab/screens/lesson/meeting/meeting.h"
 
 #define QUESTIONS_0_8_0 OUTAGE_SOURCE_DIR "/tests/released/questions-0.8.0.tsv"

@@ -1,7 +1,7 @@
 /*
  * What a server says of itself: jstack, jcmd GC.heap_info, -Xlog:gc, and the report of its walls.
  */
-#include "sim/walls.h"
+#include "sim/saturation.h"
 #include "tests/unit/fixtures/server_fixture.h"
 
 static char said[65536];

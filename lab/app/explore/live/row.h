@@ -8,7 +8,7 @@
 #define LAB_APP_EXPLORE_LIVE_ROW_H
 
 #include "lab/app/explore/rows.h"
-#include "lab/app/trials/worker.h"
+#include "lab/app/background/worker.h"
 
 #define LIVE_TICK_NS (100 * MS_NS) /* A fault comes at a multiple, so that links stay short. */
 

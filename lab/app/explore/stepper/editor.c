@@ -3,7 +3,7 @@
 
 #include "lab/app/code/editor.h"
 #include "lab/app/explore/stepper/stepper.h"
-#include "lab/editor/plan.h"
+#include "lab/world_edit/plan.h"
 
 static const struct world *get_edited_world(const struct model *model)
 {

@@ -4,7 +4,7 @@
 #include "lab/app/code/editor.h"
 #include "lab/app/explore/stepper/stepper.h"
 #include "lab/app/input/keys.h"
-#include "lab/search/orders/stall.h"
+#include "lab/search/interleavings/stall.h"
 
 static struct stepper *get_stepper(const struct model *model)
 {

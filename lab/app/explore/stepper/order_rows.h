@@ -3,7 +3,7 @@
 #define LAB_APP_EXPLORE_STEPPER_ORDER_ROWS_H
 
 #include "lab/course/experiment/build_race.h"
-#include "lab/search/orders/order_search.h"
+#include "lab/search/interleavings/order_search.h"
 
 #define ORDER_WANTED_ROWS (EXPERIMENT_VALUES + 2)
 #define ORDER_CACHED_ROWS 24

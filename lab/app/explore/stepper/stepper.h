@@ -53,7 +53,8 @@ bool stepper_advance_autoplay(struct explore *explore, uint64_t elapsed_ns);
 /* Plays the rest of the script and completes the table, for output without a clock. */
 void stepper_finish_autoplay_and_searches(struct explore *explore);
 
-/* --- What is offered (offers.c) --------------------------------------------------------------- */
+/* --- What is offered (available_actions.c)
+ * --------------------------------------------------------------- */
 
 /* Lists the values of the selected setting, and STEPPER_EDITED_ROW where it applies. Without any
  * setting, the only row is 0. */

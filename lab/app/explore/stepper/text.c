@@ -5,8 +5,8 @@
 #include "lab/app/numbers/figures.h"
 #include "lab/base/words/words.h"
 #include "lab/course/experiment/headline.h"
-#include "lab/search/orders/route_facts.h"
-#include "lab/search/orders/stall.h"
+#include "lab/search/interleavings/route_facts.h"
+#include "lab/search/interleavings/stall.h"
 
 /* --- Labels ----------------------------------------------------------------------------------- */
 

@@ -1,5 +1,5 @@
 /* Opens the trade-off table, moves its cursor, and opens a cell's run. */
-#include "lab/app/chat/for_chat.h"
+#include "lab/app/messenger/share_text.h"
 #include "lab/app/explore/tradeoffs/view.h"
 
 #define SCROLL_ROWS 8

@@ -3,7 +3,7 @@
 
 #include <assert.h>
 
-#include "lab/app/pictures/chain.h"
+#include "lab/app/pictures/box_chain.h"
 #include "lab/app/pictures/endpoints.h"
 #include "sim/route/route.h"
 

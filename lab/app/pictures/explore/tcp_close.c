@@ -1,6 +1,6 @@
 /* `view: tcp-close`: the packets that close a client's first connection, numbered as the steps of
  * the 4-way handshake, between the states of the two sockets. */
-#include "lab/app/pictures/explore/captured.h"
+#include "lab/app/pictures/explore/packet_capture.h"
 #include "sim/net/tcp/tcp_state.h"
 
 enum {

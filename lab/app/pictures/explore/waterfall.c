@@ -3,7 +3,7 @@
 #include <assert.h>
 
 #include "lab/app/numbers/figures.h"
-#include "lab/app/pictures/explore/captured.h"
+#include "lab/app/pictures/explore/packet_capture.h"
 #include "lab/tui/ui/chart.h"
 #include "sim/net/http.h"
 

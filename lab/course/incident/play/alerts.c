@@ -1,5 +1,5 @@
 /* Alerts: who rings the phone, and when it is over. */
-#include "lab/course/incident/play/call_state.h"
+#include "lab/course/incident/play/on_call_state.h"
 
 #include <stdio.h>
 

@@ -1,7 +1,7 @@
 /*
  * Changes: most act at once; a new machine, a release and a call to the building take their time.
  */
-#include "lab/course/incident/play/call_state.h"
+#include "lab/course/incident/play/on_call_state.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* The commands of an on-call engineer, as `help` and the console explain them. */
-#include "lab/course/incident/play/call_state.h"
+#include "lab/course/incident/play/on_call_state.h"
 
 #include <string.h>
 

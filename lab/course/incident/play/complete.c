@@ -1,5 +1,5 @@
 /* Words that may come next at the prompt of a call. */
-#include "lab/course/incident/play/call_state.h"
+#include "lab/course/incident/play/on_call_state.h"
 
 #include <string.h>
 

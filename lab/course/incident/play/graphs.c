@@ -1,5 +1,5 @@
 /* The four graphs: what the monitor scraped of the metrics that the world watches. */
-#include "lab/course/incident/play/call_state.h"
+#include "lab/course/incident/play/on_call_state.h"
 
 #include <string.h>
 

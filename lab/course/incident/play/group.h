@@ -4,7 +4,7 @@
 #ifndef LAB_COURSE_INCIDENT_PLAY_GROUP_H
 #define LAB_COURSE_INCIDENT_PLAY_GROUP_H
 
-#include "lab/course/incident/play/call.h"
+#include "lab/course/incident/play/on_call.h"
 
 #define ONCALL_GROUP_MOST 4
 #define ONCALL_NAME_BYTES 64
@@ -20,7 +20,8 @@ void oncall_group_join(struct oncall_group *group, const char *name);
 /* Who has this role now; "": there is no group.  Of two people one has two roles. */
 const char *oncall_role_person(const struct oncall *oncall, enum oncall_role role);
 
-/* --- lines of the chat (heard.c) -------------------------------------------------------------- */
+/* --- lines of the chat (chat_commands.c)
+ * -------------------------------------------------------------- */
 
 enum oncall_line { ONCALL_LINE_TALK, ONCALL_LINE_NOTE, ONCALL_LINE_BET, ONCALL_LINE_COMMAND };
 /* What a line of somebody's is.  A line without a writer is a command, as if it were typed. */
@@ -35,7 +36,8 @@ void oncall_heard_drop(struct oncall *oncall);
  * asked. */
 bool oncall_leave_out(struct oncall *oncall);
 
-/* --- bets (bets.c) ---------------------------------------------------------------------------- */
+/* --- bets (repair_predictions.c)
+ * ---------------------------------------------------------------------------- */
 
 enum oncall_outcome { ONCALL_OPEN, ONCALL_RIGHT, ONCALL_WRONG };
 struct oncall_bet {
@@ -49,7 +51,8 @@ uint32_t oncall_bets_open(const struct oncall *oncall, const struct oncall_bet *
 /* A bit for each graph that can be bet on now, the lowest for graph 1. */
 unsigned oncall_bet_graphs(const struct oncall *oncall);
 
-/* --- the retrospective (credit.c) ------------------------------------------------------------- */
+/* --- the retrospective (outcome_summary.c)
+ * ------------------------------------------------------------- */
 
 /* Who is to write this one of the three lines, or who did; "": nobody is named. */
 const char *oncall_retro_writer(const struct oncall *oncall, uint32_t question);

@@ -1,7 +1,7 @@
 /* The retrospective as a page of Markdown, for the team. */
 #include "lab/base/files/alloc.h"
 #include "lab/base/words/markdown.h"
-#include "lab/course/incident/play/call_state.h"
+#include "lab/course/incident/play/on_call_state.h"
 #include "lab/course/lesson/annotations.h"
 #include "lab/tui/term/host.h"
 

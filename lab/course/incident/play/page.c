@@ -1,5 +1,5 @@
 /* The phone: answering it, what can be done from here, and who does what of three people. */
-#include "lab/course/incident/play/call_state.h"
+#include "lab/course/incident/play/on_call_state.h"
 
 #include <stdio.h>
 #include <string.h>

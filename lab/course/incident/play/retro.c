@@ -1,5 +1,5 @@
 /* The retrospective: its three questions, the timeline, and the same night again. */
-#include "lab/course/incident/play/call_state.h"
+#include "lab/course/incident/play/on_call_state.h"
 #include "lab/base/files/alloc.h"
 
 #include <stdio.h>

@@ -7,7 +7,7 @@
 #ifndef LAB_COURSE_INCIDENT_PLAY_RETRO_H
 #define LAB_COURSE_INCIDENT_PLAY_RETRO_H
 
-#include "lab/course/incident/play/call.h"
+#include "lab/course/incident/play/on_call.h"
 #include "lab/course/progress/progress.h"
 
 #define ONCALL_QUESTIONS 3

@@ -5,7 +5,7 @@
  * machine.  Nobody there sees the schedule, goes back in time or pulls a plug; all that opens with
  * the retrospective.
  */
-#include "lab/course/incident/play/call_state.h"
+#include "lab/course/incident/play/on_call_state.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -15,7 +15,7 @@
 #include "lab/session/language/commands.h"
 #include "sim/engine/need.h"
 #include "sim/net/sql.h"
-#include "sim/redis/query/query.h"
+#include "sim/redis/commands/query.h"
 
 static const struct {
     const char *name;

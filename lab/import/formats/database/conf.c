@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/import/common/given.h"
+#include "lab/import/common/component_settings.h"
 
 #define STANDBYS_MOST 8u
 

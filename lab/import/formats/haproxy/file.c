@@ -8,7 +8,7 @@
 
 #include "lab/base/errors.h"
 #include "lab/base/words/words.h"
-#include "lab/import/formats/haproxy/words.h"
+#include "lab/import/formats/haproxy/tokens.h"
 #include "sim/engine/need.h"
 
 enum reason {

@@ -9,7 +9,7 @@
 #include "lab/cli/batch.h"
 #include "lab/import/formats/redis/conf.h"
 #include "lab/import/common/line_reader.h"
-#include "lab/import/formats/redis/settings_inside.h"
+#include "lab/import/formats/redis/settings_internal.h"
 #include "sim/engine/need.h"
 
 #define GUESSES_MOST 1000u /* looking for a nearest name takes long */

@@ -10,7 +10,7 @@
 #include "lab/base/errors.h"
 #include "lab/base/files/alloc.h"
 #include "lab/import/formats/redis/command_line.h"
-#include "lab/import/formats/redis/settings_inside.h"
+#include "lab/import/formats/redis/settings_internal.h"
 #include "lab/session/language/text_file.h"
 
 #define DEPTH_MOST 16u   /* files in files */

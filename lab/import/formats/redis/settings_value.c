@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "lab/base/errors.h"
-#include "lab/import/formats/redis/settings_inside.h"
+#include "lab/import/formats/redis/settings_internal.h"
 #include "sim/net/redis_string.h"
 
 static struct world *world_of(const struct settings *settings)

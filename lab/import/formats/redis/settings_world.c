@@ -3,7 +3,7 @@
  */
 #include <string.h>
 
-#include "lab/import/formats/redis/settings_inside.h"
+#include "lab/import/formats/redis/settings_internal.h"
 
 #define CLUSTER_NODES 6u
 

@@ -19,7 +19,7 @@ bool host_is_local(const char *host);
 int compose_outside_add(struct compose *compose, const char *name, enum compose_part part,
                         struct source_line source);
 
-/* --- source_uses.c --- */
+/* --- source_dependencies.c --- */
 
 /* Apps that run side by side on a developer's machine call each other as localhost:PORT. */
 int compose_app_at_port(const struct compose *compose, const struct compose_service *caller,

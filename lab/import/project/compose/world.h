@@ -5,7 +5,7 @@
 #define LAB_IMPORT_PROJECT_COMPOSE_WORLD_H
 
 #include "lab/import/project/compose/file.h"
-#include "lab/import/common/given.h"
+#include "lab/import/common/component_settings.h"
 
 /* Imports the services that `read` adds, or those of the Compose files if it is NULL. */
 void compose_import_from(struct import *import, void (*read)(struct compose *compose));

@@ -2,7 +2,7 @@
  */
 #include <string.h>
 
-#include "lab/editor/plan.h"
+#include "lab/world_edit/plan.h"
 #include "lab/screens/lesson/fix/fix.h"
 #include "lab/session/language/script.h"
 

@@ -1,5 +1,5 @@
 /* Copies the rows of the Fix table that have run, as Markdown. */
-#include "lab/app/chat/for_chat.h"
+#include "lab/app/messenger/share_text.h"
 #include "lab/base/words/markdown_table.h"
 #include "lab/screens/lesson/fix/fix.h"
 #include "lab/screens/lesson/flow/flow.h"

@@ -8,7 +8,7 @@
 #ifndef LAB_SCREENS_LESSON_FIX_TABLE_H
 #define LAB_SCREENS_LESSON_FIX_TABLE_H
 
-#include "lab/app/trials/worker.h"
+#include "lab/app/background/worker.h"
 #include "lab/course/lesson/annotations.h"
 #include "lab/session/session.h"
 

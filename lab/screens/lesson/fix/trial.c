@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "lab/course/lesson/own.h"
+#include "lab/course/lesson/learner_settings.h"
 #include "lab/course/lesson/run.h"
 #include "lab/output/report/spof.h"
 #include "lab/screens/lesson/fix/table.h"

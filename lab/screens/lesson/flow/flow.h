@@ -41,7 +41,8 @@ void flow_resume(struct model *model, enum lesson_step step);
 uint32_t flow_lesson_index(const struct model *model);      /* In the home list. */
 const struct lesson *flow_after(const struct model *model); /* NULL after the last lesson. */
 
-/* --- The text and the system of the current act (act.c) --------------------------------------- */
+/* --- The text and the system of the current act (scenario.c)
+ * --------------------------------------- */
 
 const struct lesson_text *flow_text(const struct model *model); /* In the current language. */
 uint32_t flow_acts(const struct model *model);

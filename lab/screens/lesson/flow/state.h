@@ -3,7 +3,7 @@
 #define LAB_SCREENS_LESSON_FLOW_STATE_H
 
 #include "lab/app/open/open.h"
-#include "lab/app/view/collision.h"
+#include "lab/app/view/race_replay.h"
 #include "lab/screens/lesson/flow/schedule.h"
 
 #define PEOPLE_MAX    4

@@ -9,7 +9,7 @@
 #include "lab/app/model/variants.h"
 #include "lab/course/lesson/annotations.h"
 #include "lab/course/lesson/run.h"
-#include "lab/screens/lesson/flow/aside.h"
+#include "lab/screens/lesson/flow/background_run.h"
 #include "lab/screens/lesson/flow/review.h"
 #include "lab/screens/lesson/flow/save.h"
 #include "lab/tui/ui/chart.h"

@@ -6,7 +6,7 @@
 #include "lab/app/input/keys.h"
 #include "lab/app/open/open.h"
 #include "lab/app/view/lesson_list.h"
-#include "lab/screens/lesson/meeting/acts.h"
+#include "lab/screens/lesson/meeting/scenarios.h"
 #include "lab/screens/lesson/meeting/chat.h"
 #include "lab/screens/lesson/meeting/storage.h"
 

@@ -6,7 +6,7 @@
 #include "lab/app/view/lesson_list.h"
 #include "lab/app/view/page.h"
 #include "lab/app/view/text_field.h"
-#include "lab/screens/lesson/meeting/acts.h"
+#include "lab/screens/lesson/meeting/scenarios.h"
 #include "lab/screens/lesson/meeting/records.h"
 
 static const struct agenda *shown_agenda(const struct model *model)

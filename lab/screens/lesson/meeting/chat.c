@@ -9,7 +9,7 @@
 #include "lab/course/lesson/run.h"
 #include "lab/screens/lesson/meeting/rounds.h"
 #include "lab/screens/lesson/meeting/storage.h"
-#include "lab/session/share/link_line.h"
+#include "lab/session/share/result_line.h"
 
 _Static_assert(PEOPLE_MAX == CHAT_PEOPLE, "everybody in a chat has a field");
 

@@ -3,7 +3,7 @@
 #define LAB_SCREENS_LESSON_MEETING_CHAT_H
 
 #include "lab/app/model/actions.h"
-#include "lab/app/chat/chat_step.h"
+#include "lab/app/messenger/paste_preview.h"
 
 extern const struct chat_reader guesses_reader, takeaways_reader, names_reader;
 /* Reads the group's questions, or else names (planner_chat.c). */

@@ -3,7 +3,7 @@
 
 #include "lab/app/view/page.h"
 #include "lab/course/experiment/tradeoffs.h"
-#include "lab/screens/lesson/meeting/acts.h"
+#include "lab/screens/lesson/meeting/scenarios.h"
 
 #define GRACE_MS (MINUTE_MS / 2)
 

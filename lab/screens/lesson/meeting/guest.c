@@ -6,11 +6,11 @@
 #include <string.h>
 
 #include "lab/app/clock/drive.h"
-#include "lab/app/chat/for_chat.h"
+#include "lab/app/messenger/share_text.h"
 #include "lab/app/open/open.h"
 #include "lab/app/view/page.h"
 #include "lab/app/view/text_field.h"
-#include "lab/screens/lesson/meeting/acts.h"
+#include "lab/screens/lesson/meeting/scenarios.h"
 #include "lab/screens/lesson/meeting/guest_storage.h"
 #include "lab/screens/lesson/meeting/rounds.h"
 #include "lab/screens/lesson/steps/screen.h"

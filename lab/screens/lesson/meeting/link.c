@@ -4,8 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "lab/app/chat/for_chat.h"
-#include "lab/screens/lesson/meeting/acts.h"
+#include "lab/app/messenger/share_text.h"
+#include "lab/screens/lesson/meeting/scenarios.h"
 #include "lab/screens/lesson/meeting/rounds.h"
 
 /* The link names only the lessons that are still to come. */

@@ -4,9 +4,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "lab/app/chat/chat_step.h"
+#include "lab/app/messenger/paste_preview.h"
 #include "lab/app/open/home.h"
-#include "lab/screens/lesson/meeting/acts.h"
+#include "lab/screens/lesson/meeting/scenarios.h"
 #include "lab/screens/lesson/meeting/chat.h"
 #include "lab/screens/lesson/meeting/guest.h"
 #include "lab/screens/lesson/meeting/pending_tables.h"

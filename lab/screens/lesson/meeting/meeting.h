@@ -154,7 +154,8 @@ bool meeting_runs_late(const struct model *model);
 void meeting_add_minutes(struct text *to, uint64_t time_ms); /* "2:27" */
 void meeting_header(const struct model *model, struct page_header *header);
 
-/* --- Explore after Watch (what_if.c), and its tables in the notes (compared.c) ---------------- */
+/* --- Explore after Watch (what_if.c), and its tables in the notes (completed_tables.c)
+ * ---------------- */
 
 bool meeting_offers_what_if(const struct model *model);
 void meeting_open_what_if(struct model *model);

@@ -6,7 +6,7 @@
 #include "lab/app/clock/drive.h"
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/app/numbers/figures.h"
-#include "lab/app/view/stage.h"
+#include "lab/app/view/frame_context.h"
 #include "lab/app/view/status_bar.h"
 #include "lab/screens/lesson/meeting/storage.h"
 

@@ -7,7 +7,7 @@
 
 #include "lab/course/progress/retro.h"
 #include "lab/screens/lesson/flow/save.h"
-#include "lab/screens/lesson/meeting/acts.h"
+#include "lab/screens/lesson/meeting/scenarios.h"
 #include "sim/engine/minmax.h"
 
 #define MAX_ATTEMPTS 16

@@ -5,7 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "lab/app/chat/for_chat.h"
+#include "lab/app/messenger/share_text.h"
 #include "lab/app/input/keys.h"
 #include "lab/app/open/open.h"
 #include "lab/app/view/page.h"

@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "lab/course/lesson/run.h"
-#include "lab/screens/lesson/flow/aside.h"
+#include "lab/screens/lesson/flow/background_run.h"
 #include "lab/screens/lesson/flow/flow.h"
 #include "lab/screens/lesson/flow/save.h"
 

@@ -3,7 +3,7 @@
 #ifndef LAB_SCREENS_LESSON_STEPS_FRAME_H
 #define LAB_SCREENS_LESSON_STEPS_FRAME_H
 
-#include "lab/app/view/stage.h"
+#include "lab/app/view/frame_context.h"
 #include "lab/tui/ui/chart.h"
 
 struct map_marks;

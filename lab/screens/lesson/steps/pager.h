@@ -2,7 +2,7 @@
 #ifndef LAB_SCREENS_LESSON_STEPS_PAGER_H
 #define LAB_SCREENS_LESSON_STEPS_PAGER_H
 
-#include "lab/app/view/stage.h"
+#include "lab/app/view/frame_context.h"
 #include "lab/tui/ui/text.h"
 
 /* Lays blocks out over pages, and draws those of one page. */

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "lab/app/view/collision_summary.h"
+#include "lab/app/view/race_replay_summary.h"
 #include "lab/screens/lesson/flow/flow.h"
 #include "lab/screens/lesson/flow/prose_words.h"
 

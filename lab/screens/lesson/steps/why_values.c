@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "lab/app/numbers/figures.h"
-#include "lab/screens/lesson/flow/aside.h"
+#include "lab/screens/lesson/flow/background_run.h"
 #include "lab/screens/lesson/flow/flow.h"
 
 bool values_offered(const struct model *model)

@@ -6,7 +6,7 @@
 #define LAB_SCREENS_LESSON_STEPS_WHY_VALUES_H
 
 #include "lab/app/model/screens.h"
-#include "lab/course/lesson/own.h"
+#include "lab/course/lesson/learner_settings.h"
 
 #define VALUES_RUNS_MAX     5
 #define VALUES_SETTINGS_MAX 12

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "lab/app/open/open.h"
-#include "lab/app/view/stage.h"
+#include "lab/app/view/frame_context.h"
 #include "lab/screens/lesson/flow/flow.h"
 #include "lab/screens/lesson/flow/prose_words.h"
 #include "lab/screens/lesson/steps/screen.h"

@@ -1,7 +1,7 @@
 /* What bash does before a program runs: $?, $(pgrep NAME), a for loop; and watch, sleep and the
  * like. */
 #include "lab/base/words/words.h"
-#include "lab/session/language/shell/inside.h"
+#include "lab/session/language/shell/internal.h"
 
 #include <stdio.h>
 #include <string.h>

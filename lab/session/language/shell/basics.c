@@ -1,5 +1,5 @@
 /* The small programs that every machine has: who, where and when. */
-#include "lab/session/language/shell/inside.h"
+#include "lab/session/language/shell/internal.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* Commands behind ; && and ||: which one is next. */
-#include "lab/session/language/shell/inside.h"
+#include "lab/session/language/shell/internal.h"
 
 #include <string.h>
 

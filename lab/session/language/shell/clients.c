@@ -1,5 +1,5 @@
 /* Client programs: which part they reach, or what they print when they reach none. */
-#include "lab/session/language/shell/inside.h"
+#include "lab/session/language/shell/internal.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -10,7 +10,7 @@
 #include "sim/net/dns.h"
 #include "sim/net/tcp/tcp.h"
 #include "sim/net/way.h"
-#include "sim/reach.h"
+#include "sim/reachability.h"
 
 #define TIMED_OUT_NS (127 * SECOND_NS) /* connect(2): tcp_syn_retries 6 */
 

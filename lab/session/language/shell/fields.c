@@ -1,6 +1,6 @@
 /* Filters that look into the fields of a line: sort, uniq, cut and awk '{print $N}'. */
 #include "lab/base/words/words.h"
-#include "lab/session/language/shell/inside.h"
+#include "lab/session/language/shell/internal.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 /* What stands behind a `|`: grep, head, tail and wc -l, and those of fields.c. */
 #include "lab/base/words/words.h"
-#include "lab/session/language/shell/inside.h"
+#include "lab/session/language/shell/internal.h"
 
 #include <regex.h>
 #include <stdio.h>

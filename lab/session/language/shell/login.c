@@ -1,5 +1,5 @@
 /* Logs in to a host after `ssh HOST` and prints its greeting. */
-#include "lab/session/language/shell/inside.h"
+#include "lab/session/language/shell/internal.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* The paths of the files that a machine has here: find, and a * in a word. */
-#include "lab/session/language/shell/inside.h"
+#include "lab/session/language/shell/internal.h"
 
 #include <fnmatch.h>
 #include <stdio.h>

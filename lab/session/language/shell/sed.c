@@ -1,6 +1,6 @@
 /* sed with one command: p, d, q or s, for a line, a pattern or a range of them. */
 #include "lab/base/words/words.h"
-#include "lab/session/language/shell/inside.h"
+#include "lab/session/language/shell/internal.h"
 
 #include <regex.h>
 #include <stdio.h>

@@ -1,5 +1,5 @@
 /* Programs that start and end processes, or read their logs: systemctl, kill, docker, kubectl. */
-#include "lab/session/language/shell/inside.h"
+#include "lab/session/language/shell/internal.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -7,7 +7,7 @@
 #include "lab/base/words/words.h"
 #include "sim/engine/restart_job.h"
 #include "sim/kubernetes/fleet.h"
-#include "sim/reach.h"
+#include "sim/reachability.h"
 
 static bool is_here(const struct job *job, uint32_t id)
 {

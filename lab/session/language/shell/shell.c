@@ -1,12 +1,12 @@
 /* Which program a line means, and on which machine it runs. */
-#include "lab/session/language/shell/inside.h"
+#include "lab/session/language/shell/internal.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #include "lab/base/words/words.h"
 #include "lab/session/language/commands.h"
-#include "sim/reach.h"
+#include "sim/reachability.h"
 
 #define HOPS_MAX 8 /* ssh in sudo in ssh ... */
 

@@ -1,5 +1,5 @@
 /* The words of a job: how sh splits them, their options, and the line that they become. */
-#include "lab/session/language/shell/inside.h"
+#include "lab/session/language/shell/internal.h"
 
 #include <stdlib.h>
 #include <string.h>

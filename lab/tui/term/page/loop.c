@@ -7,7 +7,7 @@
 
 #include "lab/tui/term/page/page.h"
 #include "lab/tui/term/screen.h"
-#include "lab/tui/term/wall.h"
+#include "lab/tui/term/wall_clock.h"
 
 enum {
     FRAME_MS = 33,

@@ -3,7 +3,7 @@
 
 #include "lab/app/commands/command.h"
 #include "lab/app/snapshot/snapshot.h"
-#include "lab/session/snapshot/tracks.h"
+#include "lab/session/snapshot/metric_history.h"
 
 static const char script[] = "machine redis-1\n"
                              "machine app-1\n"

@@ -7,7 +7,7 @@
 #include "lab/app/snapshot/snapshot.h"
 #include "lab/app/view/caption.h"
 #include "lab/app/view/findings.h"
-#include "lab/session/snapshot/tracks.h"
+#include "lab/session/snapshot/metric_history.h"
 
 #define HOSTS "seed 1;machine u;machine e;machine a;machine b;machine r;machine q;"
 #define USERS                                                                                      \

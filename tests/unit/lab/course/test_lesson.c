@@ -11,7 +11,7 @@
 #include <cmocka.h>
 
 #include "lab/course/lesson/lesson.h"
-#include "lab/base/paths/places.h"
+#include "lab/base/paths/content_paths.h"
 
 static void test_guesses(void **state)
 {

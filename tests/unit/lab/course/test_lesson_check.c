@@ -1,7 +1,7 @@
 /* `outage check`: a right lesson is green, and each way to damage it is red at its place. */
 #include <glob.h>
 
-#include "lab/base/paths/places.h"
+#include "lab/base/paths/content_paths.h"
 #include "tests/unit/fixtures/lesson_copy.h"
 
 static void test_a_right_lesson_is_green(void **state)

@@ -1,6 +1,6 @@
 /* Several questions in one experiment, typed numbers, and the sentences that follow the cells. */
 #include "lab/app/explore/tradeoffs/view.h"
-#include "lab/bridge.h"
+#include "lab/page_bridge.h"
 #include "tests/unit/fixtures/explore_fixture.h"
 
 /* Ten threads serve 200 requests a second, and fifty serve 1,000. */

@@ -2,7 +2,7 @@
 #include "lab/app/explore/tradeoffs/view.h"
 #include "lab/course/experiment/check.h"
 #include "lab/course/lesson/reading.h"
-#include "lab/bridge.h"
+#include "lab/page_bridge.h"
 #include "tests/unit/fixtures/explore_fixture.h"
 
 #define THREADS_FILE OUTAGE_SOURCE_DIR "/tests/unit/lab/explore/threads.lab"

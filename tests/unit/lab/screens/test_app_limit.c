@@ -2,10 +2,10 @@
 #include "tests/unit/fixtures/chat_fixture.h"
 
 #include "lab/app/commands/command.h"
-#include "lab/app/input/answer.h"
+#include "lab/app/input/command_response.h"
 #include "lab/app/input/mouse.h"
-#include "lab/screens/limit/lift.h"
-#include "lab/screens/limit/walk.h"
+#include "lab/screens/limit/connection_limit.h"
+#include "lab/screens/limit/bottleneck_rounds.h"
 
 /* Two threads that wait 100 ms each can do 20 requests a second. */
 static const char shop[] = "machine web-1\n"

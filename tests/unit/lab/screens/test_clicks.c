@@ -4,7 +4,7 @@
 #include "tests/unit/fixtures/page_fixture.h"
 
 #include "lab/app/view/page.h"
-#include "lab/screens/lesson/meeting/acts.h"
+#include "lab/screens/lesson/meeting/scenarios.h"
 #include "lab/screens/lesson/meeting/rounds.h"
 
 static void paste_text(struct lab *lab, const char *text)

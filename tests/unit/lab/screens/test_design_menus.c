@@ -5,7 +5,7 @@
 #include "tests/unit/fixtures/design_fixture.h"
 
 #include "lab/app/open/open.h"
-#include "lab/editor/plan.h"
+#include "lab/world_edit/plan.h"
 #include "sim/route/route.h"
 
 static void for_each_brief(void (*check)(struct lab *lab))

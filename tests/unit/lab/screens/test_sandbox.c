@@ -3,7 +3,7 @@
 
 #include "lab/app/building/panel.h"
 #include "lab/app/commands/command.h"
-#include "lab/app/open/linked.h"
+#include "lab/app/open/linked_run.h"
 #include "lab/app/view/live.h"
 
 #define SHOP                                                                                       \

@@ -2,7 +2,7 @@
 #include "tests/unit/fixtures/page_fixture.h"
 
 #include "lab/app/open/home_experiments.h"
-#include "lab/base/paths/places.h"
+#include "lab/base/paths/content_paths.h"
 #include "lab/cli/manual.h"
 #include "lab/app/search/match.h"
 #include "lab/app/search/search.h"

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "lab/search/limit/gap.h"
+#include "lab/search/limit/bisection.h"
 #include "lab/search/limit/limit.h"
 
 static struct limit_search *search;

@@ -5,7 +5,7 @@
 #include "lab/cli/batch.h"
 #include "lab/cli/manual.h"
 #include "lab/subcommands/subcommands.h"
-#include "lab/screens/served/serving.h"
+#include "lab/screens/serve/serving.h"
 #include "tests/unit/fixtures/lab_fixture.h"
 
 static char page[16384];

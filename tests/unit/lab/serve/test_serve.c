@@ -11,7 +11,7 @@
 #include <cmocka.h>
 
 #include "lab/serve/pace.h"
-#include "lab/serve/split.h"
+#include "lab/serve/resp_parser.h"
 #include "sim/engine/text.h"
 #include "sim/net/redis_string.h"
 

@@ -1,8 +1,8 @@
 /* What apps hear that they did not ask for just then: Pub/Sub, MONITOR, and a Sentinel's events. */
 #include "tests/unit/fixtures/cluster_fixture.h"
-#include "tests/unit/fixtures/guest_fixture.h"
+#include "tests/unit/fixtures/external_app_fixture.h"
 
-#include "sim/net/served.h"
+#include "sim/net/external_ports.h"
 
 /* Runs a while, and compares all that came since the connection spoke last. */
 static void hears_all(struct world *world, uint32_t number, const char *expected)

@@ -1,7 +1,7 @@
 /* The route language: parsing, refusals, edits, blocks in files, and outcomes as metrics. */
 #include "tests/unit/fixtures/session_fixture.h"
 
-#include "lab/editor/recipe.h"
+#include "lab/world_edit/world_writer.h"
 #include "sim/route/print.h"
 #include "sim/route/route.h"
 #include "tests/unit/fixtures/dice.h"

@@ -1,7 +1,7 @@
 /*
  * cpu-speed: all work on a machine follows it, and so does what programs measure of themselves.
  */
-#include "tests/unit/fixtures/guest_fixture.h"
+#include "tests/unit/fixtures/external_app_fixture.h"
 
 static int64_t number_after(const char *text, const char *words)
 {

@@ -1,5 +1,5 @@
 /* What a monitor keeps and answers: selectors, operators, refusals. */
-#include "tests/unit/fixtures/draws.h"
+#include "tests/unit/fixtures/splitmix.h"
 #include "tests/unit/fixtures/promql_fixture.h"
 
 static int open_shop(void **state)

@@ -5,7 +5,7 @@
  * One run of promtool has them all.  Where it is not there (./check fetches it), nothing is
  * compared, and the test says so.  An argument is another seed.
  */
-#include "tests/unit/fixtures/draws.h"
+#include "tests/unit/fixtures/splitmix.h"
 #include "tests/unit/fixtures/promql_fixture.h"
 
 #include <unistd.h>

@@ -1,6 +1,6 @@
 /*
  * What an engineer on call does to a store, and what becomes of its clients: CLIENT PAUSE and KILL,
- * FAILOVER, lists.  How the answers read stands in tests/answers.
+ * FAILOVER, lists.  How the answers read stands in tests/redis_replies.
  */
 #include "tests/unit/fixtures/store_fixture.h"
 

@@ -10,7 +10,7 @@
  */
 #include "sim/net/slot.h"
 #include "sim/redis/store_state.h"
-#include "tests/unit/fixtures/draws.h"
+#include "tests/unit/fixtures/splitmix.h"
 #include "tests/unit/fixtures/plain_world.h"
 
 #define SEEDS      4

@@ -1,7 +1,7 @@
 /*
  * Hashes and sets: the table under them against a plain array, their sizes as redis-server 7.0.15
  * has them, and what becomes of them in files and on replicas.  How the answers read stands in
- * tests/answers.
+ * tests/redis_replies.
  */
 #include "tests/unit/fixtures/dice.h"
 #include "tests/unit/fixtures/store_fixture.h"

@@ -2,7 +2,7 @@
  * An app's connection: how it begins, what it can ask of itself, and how it ends.  The bytes are
  * those of redis-server 7.0.15.
  */
-#include "tests/unit/fixtures/guest_fixture.h"
+#include "tests/unit/fixtures/external_app_fixture.h"
 
 #define GREETING(map, proto, id, role)                                                             \
     map "\r\n$6\r\nserver\r\n$5\r\nredis\r\n$7\r\nversion\r\n$6\r\n7.0.15\r\n$"                    \

@@ -1,11 +1,11 @@
 /* Lists: what stands in them after any edits, and who gets what when several wait for elements. */
 #include "tests/unit/fixtures/dice.h"
-#include "tests/unit/fixtures/guest_fixture.h"
+#include "tests/unit/fixtures/external_app_fixture.h"
 #include "tests/unit/fixtures/region_fixture.h"
 
 #include "sim/redis/key_sizes.h"
 #include "sim/redis/object/elements.h"
-#include "sim/redis/query/query.h"
+#include "sim/redis/commands/query.h"
 
 /* --- the value -----------------------------------------------------------------------------------
  */

@@ -1,6 +1,7 @@
 /*
  * Strings that grow, numbers, and keys that get other names: what they take in memory and in files,
- * and that a log and a replica bring them back.  How the answers read stands in tests/answers.
+ * and that a log and a replica bring them back.  How the answers read stands in
+ * tests/redis_replies.
  */
 #include "tests/unit/fixtures/store_fixture.h"
 

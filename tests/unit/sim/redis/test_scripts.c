@@ -1,7 +1,7 @@
 /* EVAL in a store that fails: logs, replicas, refusals, and scripts that do not end. */
 #include "lab/lua/engine.h"
 #include "tests/unit/fixtures/cluster_fixture.h"
-#include "tests/unit/fixtures/guest_fixture.h"
+#include "tests/unit/fixtures/external_app_fixture.h"
 
 #define LOG      "appendonly.aof.1.incr.aof"
 #define TRANSFER "EVAL \"redis.call('decr', 'a') return redis.call('incr', 'b')\" 0"

@@ -3,7 +3,7 @@
  * those of redis-server 7.0.15.
  */
 #include "tests/unit/fixtures/cluster_fixture.h"
-#include "tests/unit/fixtures/guest_fixture.h"
+#include "tests/unit/fixtures/external_app_fixture.h"
 
 static void settings_are_pairs(void **unused)
 {

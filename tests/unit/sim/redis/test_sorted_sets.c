@@ -1,7 +1,7 @@
 /*
  * Sorted sets: scores beside the C library's, the order against a plain array, sizes as
  * redis-server 7.0.15 has them, and what becomes of them in files and on replicas.  How the answers
- * read stands in tests/answers.
+ * read stands in tests/redis_replies.
  */
 #include <errno.h>
 #include <math.h>

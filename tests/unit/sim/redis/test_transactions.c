@@ -1,6 +1,6 @@
 /* MULTI, EXEC and WATCH of an app: all of it or nothing, also in the files after a power cut. */
 #include "tests/unit/fixtures/cluster_fixture.h"
-#include "tests/unit/fixtures/guest_fixture.h"
+#include "tests/unit/fixtures/external_app_fixture.h"
 
 /* A connection that did not hear of the server's end is given up, and opened anew. */
 static void connect_again(struct world *world, uint32_t number)

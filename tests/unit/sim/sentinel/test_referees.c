@@ -7,7 +7,7 @@
  *
  * test_referees COUNT [FIRST]: so many seeds, from the first on.
  */
-#include "tests/unit/fixtures/draws.h"
+#include "tests/unit/fixtures/splitmix.h"
 #include "tests/unit/fixtures/plain_world.h"
 
 #define SEEDS       3

@@ -1,7 +1,7 @@
 /* Chats as call programs copy them, pasted at each field of a meeting. */
 #include "tests/unit/fixtures/meeting_fixture.h"
 
-#include "lab/app/chat/chat_step.h"
+#include "lab/app/messenger/paste_preview.h"
 #include "lab/app/input/mouse.h"
 
 static struct lab *at_the_guess_of(const char *lesson)

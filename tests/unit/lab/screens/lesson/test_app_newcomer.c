@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-#include "lab/base/paths/places.h"
+#include "lab/base/paths/content_paths.h"
 
 /* Enter leads from home to Fix, does not jump over it, and after At work opens the next lesson. */
 static void enter_leads_through_a_lesson(void **state)

@@ -1,5 +1,6 @@
 /* Runs every Fix option of every built-in lesson, and draws each row at several sizes.  The same
- * table then judges --plain and tests/ways/ways.tsv, so that no change is simulated twice. */
+ * table then judges --plain and tests/lesson_fixes/fixes.tsv, so that no change is simulated twice.
+ */
 #include <ctype.h>
 
 #include "lab/course/lesson/reading.h"
@@ -181,12 +182,13 @@ static void check_expects_of_row(struct lab *lab)
             report(lab, "an expect fails", flow_of(&lab->model)->changes[0]);
 }
 
-/* Runs the open lesson's rows of ways.tsv, and returns their count.  `total` counts all rows. */
+/* Runs the open lesson's rows of fixes.tsv, and returns their count.  `total` counts all rows. */
 static unsigned check_ways(struct lab *lab, unsigned *total)
 {
     struct flow *flow = flow_of(&lab->model);
     const struct block *world = lesson_script_fence(flow_text(&lab->model), STEP_VARY, 0);
-    char *file = reading_file(OUTAGE_SOURCE_DIR "/tests/ways/ways.tsv", NULL, &(struct error){0});
+    char *file =
+        reading_file(OUTAGE_SOURCE_DIR "/tests/lesson_fixes/fixes.tsv", NULL, &(struct error){0});
     unsigned count = *total = 0;
     for (char *rest = file, *line; (line = strsep(&rest, "\n")) != NULL;) {
         const char *lesson = strsep(&line, "\t"), *wanted = strsep(&line, "\t");
@@ -201,7 +203,7 @@ static unsigned check_ways(struct lab *lab, unsigned *total)
         const struct trial *row = fix_run_stored_commands(&lab->model);
         assert_explained(lab);
         if (strcmp(wanted, row->state == TRIAL_PASSED ? "passes" : "fails") != 0)
-            report(lab, "ways.tsv disagrees", fix_change_list(&lab->model, &row->change).text);
+            report(lab, "fixes.tsv disagrees", fix_change_list(&lab->model, &row->change).text);
         if (has_expect ||
             (row->state == TRIAL_PASSED && world && strstr(world->words, "\nexpect ")))
             check_expects_of_row(lab);

@@ -1,7 +1,7 @@
 /* A meeting that is killed at any moment, on a full disk, in two labs at once: nothing is lost. */
 #include "tests/unit/fixtures/meeting_fixture.h"
 #include "tests/unit/fixtures/progress_disk.h"
-#include "tests/unit/fixtures/book_fixture.h"
+#include "tests/unit/fixtures/sample_book_fixture.h"
 
 /* The meeting is played many times, so its lesson has a tiny run and no trade-off table. */
 #define KEPT_LESSON "21-idempotency"

@@ -2,7 +2,7 @@
 #include "tests/unit/fixtures/host_fixture.h"
 #include "tests/unit/fixtures/meeting_fixture.h"
 
-#include "lab/bridge.h"
+#include "lab/page_bridge.h"
 #include "lab/screens/lesson/meeting/agenda.h"
 
 static const char *const topics[MEETING_LESSONS] = {"01-plug", "09-connections", "08-keep-alive",

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 
 /**
  * Reads the {@code real} strings of the built-in experiments, so that a test runs the text that a learner copies.
- * Each name must be a literal, because tests/advice/sources looks for these calls to find the untested strings.
+ * Each name must be a literal, because tests/real_servers/sources looks for these calls to find the untested strings.
  */
 public final class RealStrings {
     private static final Path EXPERIMENTS = Path.of("../../lessons/experiments");

@@ -29,7 +29,7 @@ import outage.support.Server;
 
 /**
  * Two chat servers exchange messages through a broker with Spring's default clients, while that broker crashes.
- * It prints the median delay and the number of deliveries that never arrived, for tests/advice/tables/brokers.py.
+ * It prints the median delay and the number of deliveries that never arrived, for tests/real_servers/tables/brokers.py.
  */
 public final class BrokerOutage {
     private static final int SERVERS = 2;

@@ -12,7 +12,7 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 import outage.support.Boot;
 
 /**
- * The application server of tests/advice/deployment.py. Each request writes its path to Redis as a key, through the
+ * The application server of tests/real_servers/deployment.py. Each request writes its path to Redis as a key, through the
  * Lettuce client that Spring Boot configures. The rest of Spring Boot is left out, because a run starts dozens.
  */
 public final class OrderServer extends HttpServlet {

@@ -1,0 +1,169 @@
+/* Records what a picture needs from a background session, and keeps single instants of it. */
+#include "lab/app/background/recorder.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/app/history/pre_fault_snapshot.h"
+#include "lab/app/model/screens.h"
+#include "lab/app/view/frame_context.h"
+#include "lab/base/files/alloc.h"
+#include "lab/session/snapshot/metric_history.h"
+
+/* --- Recording -------------------------------------------------------------------------------- */
+
+struct recorder *recorder_open(struct session *session, uint32_t variant, unsigned records)
+{
+    struct recorder *recorder = xcalloc(1, sizeof *recorder);
+    struct world *world = session_variant(session, variant)->world;
+    for (uint32_t i = 0; i < session_watched(session); i++) {
+        const char *name = session_watched_name(session, i);
+        struct metric_ref metric;
+        struct value value = {0};
+        if (!world_metric(world, name, &metric, &(struct error){0}))
+            continue;
+        world_read(world, metric, &value);
+        look_chart(&recorder->live.look, name, value.unit, false);
+    }
+    if (records & RECORDS_REQUESTS)
+        recorder->live.requests = xcalloc(1, sizeof *recorder->live.requests);
+    if (records & RECORDS_WIRE) {
+        struct ladder_side *capture = xcalloc(1, sizeof *capture);
+        capture->world = ladder_listen(&capture->record, world) ? world : NULL;
+        recorder->live.capture = capture;
+    }
+    return recorder;
+}
+
+static void trial_snapshot_release(struct trial_snapshot *snapshot)
+{
+    look_release(&snapshot->look);
+    look_release(&snapshot->before);
+    if (snapshot->capture)
+        ladder_release(&snapshot->capture->record);
+    free(snapshot->capture);
+    free(snapshot->requests);
+}
+
+void recorder_close(struct recorder *recorder)
+{
+    if (!recorder)
+        return;
+    if (recorder->live.capture && recorder->live.capture->world)
+        wire_listen(recorder->live.capture->world, NULL, NULL);
+    trial_snapshot_release(&recorder->live);
+    free(recorder);
+}
+
+void recorder_sample(struct recorder *recorder, struct world *world)
+{
+    struct look *look = &recorder->live.look;
+    tracks_sample(&look->tracks, world);
+    for (uint32_t i = 0; i < look->chart_count; i++) {
+        struct metric_ref metric;
+        struct value value = {0};
+        bool known = world_metric(world, look->charts[i].name, &metric, &(struct error){0}) &&
+                     world_read(world, metric, &value);
+        look_sample(look, i, world->now_ns, known ? value.number : 0);
+    }
+}
+
+void recorder_hear(struct recorder *recorder, struct world *world, const struct record *record)
+{
+    struct trial_snapshot *live = &recorder->live;
+    unsigned roles = trace_roles(record->what);
+    if (live->requests)
+        request_log_add(live->requests, world, record);
+    if ((roles & TRACE_IS_FAULT) &&
+        (!live->has_fault || world->now_ns - recorder->fault_ns >= BEFORE_BURST_NS)) {
+        look_take(&live->before, world, NULL, NULL);
+        live->has_fault = true;
+        recorder->fault_ns = world->now_ns;
+    }
+    /* A large loss has a record for each write, which would push out the fault that caused it. */
+    if (!(roles & TRACE_IS_LISTED) || record->what == TRACE_LOST)
+        return;
+    if (live->news_count == NEWS_KEPT)
+        memmove(live->news, live->news + 1, --live->news_count * sizeof *live->news);
+    struct news *news = &live->news[live->news_count++];
+    *news = (struct news){
+        .time_ns = record->time_ns, .what = record->what, .number = record->b, .variant = -1};
+    text_add(&TEXT(news->who), component_at(world, record->who)->name);
+    text_add(&TEXT(news->whom), trace_whom(world, record));
+}
+
+/* --- Snapshots -------------------------------------------------------------------------------- */
+
+static void *duplicate(const void *items, size_t count, size_t item_bytes)
+{
+    return count ? memcpy(xcalloc(count, item_bytes), items, count * item_bytes) : NULL;
+}
+
+/* The look from before a fault has no tracks, so its figures and settings are all that it owns. */
+static void copy_before(struct look *to, const struct look *from)
+{
+    look_release(to);
+    *to = *from;
+    to->figures = duplicate(from->figures, from->figure_count, sizeof *from->figures);
+    to->figure_room = from->figure_count;
+    to->settings = duplicate(from->settings, from->setting_count, sizeof *from->settings);
+    to->setting_room = from->setting_count;
+}
+
+static void copy_capture(struct trial_snapshot *to, const struct ladder_side *from,
+                         struct session *session)
+{
+    if (!to->capture)
+        to->capture = xcalloc(1, sizeof *to->capture);
+    struct ladder_side *capture = to->capture;
+    ladder_release(&capture->record);
+    capture->record = from->record;
+    capture->record.first = 0;
+    capture->record.segments = xcalloc(from->record.count + 1, sizeof *from->record.segments);
+    for (uint32_t i = 0; i < from->record.count; i++)
+        capture->record.segments[i] = *ladder_at(&from->record, i);
+    capture->row = LADDER_LAST;
+    capture->world = from->world;
+    ladder_side_take(capture, session, &(struct ladder_choice){0});
+    capture->world = NULL; /* The snapshot outlives the world. */
+}
+
+void trial_snapshot_take(struct trial_snapshot **snapshot, const struct recorder *recorder,
+                         struct session *session, uint32_t variant)
+{
+    const struct trial_snapshot *live = &recorder->live;
+    if (!*snapshot)
+        *snapshot = xcalloc(1, sizeof **snapshot);
+    struct trial_snapshot *to = *snapshot;
+    to->look.chart_count = live->look.chart_count;
+    memcpy(to->look.charts, live->look.charts, sizeof to->look.charts);
+    tracks_copy(&to->look.tracks, &live->look.tracks);
+    look_take(&to->look, session_variant(session, variant)->world, NULL, NULL);
+    if (live->has_fault && (!to->has_fault || to->before.now_ns != live->before.now_ns))
+        copy_before(&to->before, &live->before);
+    to->has_fault = live->has_fault;
+    to->news_count = live->news_count;
+    memcpy(to->news, live->news, live->news_count * sizeof *live->news);
+    if (live->capture)
+        copy_capture(to, live->capture, session);
+    free(to->requests);
+    to->requests = duplicate(live->requests, live->requests != NULL, sizeof *live->requests);
+}
+
+void trial_snapshot_show(const struct trial_snapshot *snapshot, struct stage *stage)
+{
+    stage->recorded = true;
+    stage->looks[0] = &snapshot->look;
+    stage->before[0] = snapshot->has_fault ? &snapshot->before : NULL;
+    stage->news = snapshot->news;
+    stage->news_count = snapshot->news_count;
+    stage->capture = snapshot->capture;
+    stage->requests = snapshot->requests;
+}
+
+void trial_snapshot_free(struct trial_snapshot *snapshot)
+{
+    if (snapshot)
+        trial_snapshot_release(snapshot);
+    free(snapshot);
+}

@@ -1,0 +1,44 @@
+/*
+ * What the picture of a background run is drawn from.
+ *
+ * Such a run has its own session, which is closed when the run has its result.  A recorder
+ * follows that session as the model follows its own, and a snapshot keeps one instant of it.
+ */
+#ifndef LAB_APP_BACKGROUND_RECORDER_H
+#define LAB_APP_BACKGROUND_RECORDER_H
+
+#include "lab/app/history/ladders.h"
+#include "lab/app/history/request_log.h"
+#include "lab/app/model/model.h"
+
+struct trial_snapshot {
+    struct look look;
+    struct look before; /* From right before the last fault, if `has_fault` is set. */
+    bool has_fault;
+    struct news news[NEWS_KEPT];
+    uint32_t news_count;
+    struct ladder_side *capture;  /* NULL unless the picture shows packets. */
+    struct request_log *requests; /* NULL unless the picture shows requests over time. */
+};
+
+/* The recorder of one variant. */
+struct recorder {
+    struct trial_snapshot live; /* Of its look, only the charts and tracks are kept up to date. */
+    uint64_t fault_ns;          /* When `live.before` was taken. */
+};
+
+/* The recorder must be closed before the session is. */
+struct recorder *recorder_open(struct session *session, uint32_t variant, unsigned records);
+void recorder_close(struct recorder *recorder); /* Accepts NULL. */
+void recorder_sample(struct recorder *recorder, struct world *world);
+void recorder_hear(struct recorder *recorder, struct world *world, const struct record *record);
+
+/* Replaces *snapshot, which may be NULL, with the present state of the variant. */
+void trial_snapshot_take(struct trial_snapshot **snapshot, const struct recorder *recorder,
+                         struct session *session, uint32_t variant);
+/* Makes the stage show the snapshot, in place of the model's session. */
+struct stage;
+void trial_snapshot_show(const struct trial_snapshot *snapshot, struct stage *stage);
+void trial_snapshot_free(struct trial_snapshot *snapshot); /* Accepts NULL. */
+
+#endif

@@ -1,0 +1,133 @@
+/* Connects a background session to its recorders. See worker.h. */
+#include "lab/app/background/worker.h"
+
+#include <assert.h>
+
+#include "lab/app/clock/task.h"
+#include "lab/base/files/program.h"
+
+static struct status_history *get_variant_status_history(struct trial_worker *worker,
+                                                         uint32_t variant)
+{
+    assert(variant < VARIANTS_MAX);
+    struct recorder *recorder = worker->recorders[variant];
+    return recorder ? &recorder->live.look.tracks.status : &worker->histories[variant];
+}
+
+void trial_worker_take_snapshot(struct trial_worker *worker, uint32_t variant)
+{
+    if (worker->recorders[variant])
+        trial_snapshot_take(&worker->recordings[variant].snapshot, worker->recorders[variant],
+                            worker->session, variant);
+}
+
+void trial_worker_start_recording(struct trial_worker *worker)
+{
+    assert(worker->session);
+    for (uint32_t i = 0; worker->recordings && i < session_variants(worker->session); i++) {
+        if (worker->recorders[i] || worker->recordings[i].frozen)
+            continue;
+        worker->recorders[i] = recorder_open(worker->session, i, worker->records);
+        /* The first snapshot tells later ones where each component stood before a failover. */
+        trial_worker_take_snapshot(worker, i);
+    }
+}
+
+void trial_worker_stop_recording(struct trial_worker *worker, uint32_t variant)
+{
+    if (!worker->recorders[variant])
+        return;
+    status_history_copy(&worker->histories[variant], get_variant_status_history(worker, variant));
+    recorder_close(worker->recorders[variant]);
+    worker->recorders[variant] = NULL;
+    worker->recordings[variant].frozen = true;
+}
+
+bool trial_worker_is_at_peak_fault_impact(struct trial_worker *worker, uint32_t variant,
+                                          uint64_t from_ns)
+{
+    return status_worst_moment(get_variant_status_history(worker, variant), from_ns) ==
+           session_variant(worker->session, variant)->world->now_ns;
+}
+
+void trial_worker_take_sample(struct trial_worker *worker)
+{
+    trial_worker_start_recording(worker);
+    for (uint32_t i = 0; worker->recordings && i < session_variants(worker->session); i++) {
+        struct world *world = session_variant(worker->session, i)->world;
+        struct status_history *history = get_variant_status_history(worker, i);
+        if (worker->recorders[i])
+            recorder_sample(worker->recorders[i], world);
+        else
+            status_history_sample(history, world);
+        const struct system_status *last =
+            history->count ? &history->samples[history->count - 1] : NULL;
+        worker->recordings[i].in_outage =
+            last && (last->response == STATUS_NO_RESPONSE || last->response == STATUS_ONLY_ERRORS);
+    }
+    if (worker->on_sample)
+        worker->on_sample(worker->owner);
+}
+
+static void take_periodic_sample(void *worker, struct session *session)
+{
+    (void)session;
+    trial_worker_take_sample(worker);
+}
+
+static void forward_trace_record(void *user, int variant, struct world *world,
+                                 const struct record *record)
+{
+    struct trial_worker *worker = user;
+    struct recorder *recorder = worker->recorders[variant < 0 ? 0 : variant];
+    if (recorder)
+        recorder_hear(recorder, world, record);
+    if (worker->on_record)
+        worker->on_record(worker->owner, record);
+}
+
+static void store_skipped_command_error(void *user, const struct command *command,
+                                        const struct error *error)
+{
+    struct trial_worker *worker = user;
+    (void)command;
+    worker->skipped = *error;
+}
+
+struct session_options trial_worker_make_options(struct trial_worker *worker)
+{
+    bool needs_records = worker->recordings || worker->on_record;
+    return (struct session_options){
+        .sample_ns = LOOK_SAMPLE_NS,
+        .output = {.user = worker,
+                   .sample = take_periodic_sample,
+                   .record = needs_records ? forward_trace_record : NULL,
+                   .passed_over = store_skipped_command_error}};
+}
+
+void trial_worker_close(struct trial_worker *worker)
+{
+    for (uint32_t i = 0; i < VARIANTS_MAX; i++) {
+        recorder_close(worker->recorders[i]);
+        status_history_free(&worker->histories[i]);
+    }
+    session_close(worker->session);
+    *worker = (struct trial_worker){0};
+}
+
+bool trials_run_for_time_slice(struct runner **runner, const struct runner_ops *ops, void *table,
+                               unsigned workers, enum trials_schedule schedule)
+{
+    bool uses_cores = schedule == TRIALS_USE_CORES;
+    if (!*runner)
+        *runner = runner_open(ops, table,
+                              uses_cores && program_cores() < workers ? program_cores() : workers);
+    return uses_cores ? runner_slice_in_parallel(*runner, TASK_EVENTS)
+                      : runner_slice(*runner, TASK_EVENTS);
+}
+
+void trials_cancel_runs(struct runner **runner)
+{
+    runner_close(*runner);
+    *runner = NULL;
+}

@@ -1,0 +1,68 @@
+/*
+ * A background run, as Explore and Fix use it: a script in its own session, which is advanced
+ * in slices between frames, and the recordings from which its picture is drawn.
+ *
+ * The owner decides how far a run goes, what it measures and which moment its picture keeps.
+ */
+#ifndef LAB_APP_BACKGROUND_WORKER_H
+#define LAB_APP_BACKGROUND_WORKER_H
+
+#include "lab/app/background/recorder.h"
+#include "lab/session/runner/runner.h"
+
+/* What is kept of one variant after its session has been closed. */
+struct recording {
+    char variant[32];
+    struct trial_snapshot *snapshot; /* NULL before the run, and if no picture will show it. */
+    bool frozen;                     /* The snapshot is that of the worst moment, and stays. */
+    bool in_outage;                  /* No request succeeded in the latest sample. */
+};
+
+/* The owner sets the first five members and zeroes the rest. The struct must not move while its
+ * session is open. */
+struct trial_worker {
+    struct recording *recordings; /* One for each variant, or NULL if no picture is drawn. */
+    unsigned records;             /* What the picture needs, such as RECORDS_WIRE. */
+    void *owner;
+    /* These may be NULL. The first is called after each sample has been recorded, and the second
+     * for each trace record. */
+    void (*on_sample)(void *owner);
+    void (*on_record)(void *owner, const struct record *record);
+
+    struct session *session;
+    struct error skipped; /* Why a scheduled command had no effect; `id` is NULL if all had one. */
+    struct recorder *recorders[VARIANTS_MAX];      /* NULL once the variant's picture is frozen. */
+    struct status_history histories[VARIANTS_MAX]; /* They take over from the recorders. */
+};
+
+/* Returns the options with which the owner opens `worker->session`. */
+struct session_options trial_worker_make_options(struct trial_worker *worker);
+/* Frees the session and the recorders, but not the recordings. Accepts a zeroed worker. */
+void trial_worker_close(struct trial_worker *worker);
+
+/* Starts to record each variant that has no recorder yet. Call it once the session is built. */
+void trial_worker_start_recording(struct trial_worker *worker);
+/* Takes a sample now, in addition to those that the clock takes every LOOK_SAMPLE_NS. */
+void trial_worker_take_sample(struct trial_worker *worker);
+/* Replaces the variant's snapshot with its present state, unless it is frozen. */
+void trial_worker_take_snapshot(struct trial_worker *worker, uint32_t variant);
+/* Keeps the variant's snapshot as it is from now on. */
+void trial_worker_stop_recording(struct trial_worker *worker, uint32_t variant);
+/* Whether the latest sample is the worst one since `from_ns`. The worst moment of a whole run was
+ * also the worst one so far when it happened, so a single pass is enough to keep its snapshot. */
+bool trial_worker_is_at_peak_fault_impact(struct trial_worker *worker, uint32_t variant,
+                                          uint64_t from_ns);
+
+enum trials_schedule {
+    TRIALS_TAKE_TURNS, /* A slice advances one run, so all runs move side by side. */
+    TRIALS_USE_CORES   /* A slice advances one run on each core, and the others wait. */
+};
+
+/* Advances a table's runs by a few milliseconds of work. `*runner` is opened with at most this many
+ * workers if it is NULL. Returns false if no run could advance. */
+bool trials_run_for_time_slice(struct runner **runner, const struct runner_ops *ops, void *table,
+                               unsigned workers, enum trials_schedule schedule);
+/* Abandons the runs in progress, and sets `*runner` to NULL. */
+void trials_cancel_runs(struct runner **runner);
+
+#endif

@@ -1,0 +1,217 @@
+/* What the records of a world say about the messages of a room. */
+#include <string.h>
+
+#include "lab/app/history/rooms.h"
+#include "sim/client/room_view.h"
+
+static uint32_t slot(const struct room *room, uint32_t i)
+{
+    return (room->first + i) % room->limit;
+}
+
+struct room_message *room_message_at(const struct room *room, uint32_t i)
+{
+    return &room->messages[slot(room, i)];
+}
+
+struct room_reader *room_readers(const struct room *room, uint32_t i)
+{
+    return &room->readers[(size_t)slot(room, i) * room->size];
+}
+
+/* Returns the index of the newest message with this number, or room->count without one. */
+static uint32_t find(const struct room *room, uint64_t number)
+{
+    for (uint32_t i = room->count; i-- > 0;)
+        if (room_message_at(room, i)->number == number)
+            return i;
+    return room->count;
+}
+
+static struct room_server *server_of(struct room_message *message, uint32_t id)
+{
+    for (uint32_t i = 0; i < message->server_count; i++)
+        if (message->servers[i].id == id)
+            return &message->servers[i];
+    if (id == 0 || message->server_count == ROOM_SERVERS)
+        return NULL;
+    message->servers[message->server_count] = (struct room_server){.id = id};
+    return &message->servers[message->server_count++];
+}
+
+static void take_buses(const struct world *world, struct room_message *message)
+{
+    for (uint32_t i = 0; i < message->server_count; i++)
+        message->servers[i].bus = server_bus_now(world, message->servers[i].id);
+}
+
+static void hear_sent(struct room *room, const struct world *world, const struct record *record)
+{
+    uint64_t at = record->b - room->seats.first;
+    if (record->b < room->seats.first || at >= room->seats.count)
+        return;
+    if (room->count == room->limit) {
+        room->first = (room->first + 1) % room->limit;
+        room->count--;
+    }
+    struct room_message *message = &room->messages[slot(room, room->count)];
+    struct room_reader *readers = room_readers(room, room->count++);
+    *message = (struct room_message){
+        .number = record->a, .sent_ns = record->time_ns, .sender = (uint32_t)at};
+    memset(readers, 0, room->size * sizeof *readers);
+    for (uint32_t i = 0; i < room->seats.count; i++) {
+        readers[i].waits = true;
+        readers[i].server = heard_server(world, room->client, room->seats.first + i);
+        server_of(message, readers[i].server);
+    }
+    take_buses(world, message);
+}
+
+static void hear_delivered(struct room *room, const struct world *world,
+                           const struct record *record)
+{
+    uint64_t at = record->b - room->seats.first;
+    uint32_t i = record->b < room->seats.first || at >= room->seats.count ? room->count
+                                                                          : find(room, record->a);
+    struct room_reader *reader = i == room->count ? NULL : &room_readers(room, i)[at];
+    if (!reader || reader->got_ns)
+        return;
+    reader->got_ns = record->time_ns;
+    reader->again = heard_again(world, room->client, (uint32_t)record->b);
+    room->messages[slot(room, i)].got++;
+}
+
+/* A message of another client, or another room, may have the same number. */
+static bool is_of(const struct room *room, const struct world *world, uint64_t client)
+{
+    return client && component_at(world, (uint32_t)client)->kind == KIND_CLIENT &&
+           heard_host(world, (uint32_t)client) == room->client;
+}
+
+/* Has this part the message, to give it on? */
+static bool holds(const struct room_message *message, uint64_t id)
+{
+    for (uint32_t i = 0; i < message->hop_count; i++)
+        if (message->hops[i].to == id)
+            return true;
+    return id && message->by == id;
+}
+
+static void hop_add(struct room_message *message, const struct record *record, uint64_t from,
+                    uint64_t to)
+{
+    if (message->hop_count < ROOM_HOPS && !holds(message, to))
+        message->hops[message->hop_count++] = (struct room_hop){
+            .from = (uint32_t)from, .to = (uint32_t)to, .time_ns = record->time_ns};
+}
+
+/* On its way from the first server to the bus. */
+static void hear_way(struct room_message *message, const struct world *world,
+                     const struct record *record)
+{
+    switch (record->what) {
+    case TRACE_CALLED:
+        if (message->passed_on && !message->ended && !message->bus && holds(message, record->who))
+            hop_add(message, record, record->who, record->b);
+        break;
+    case TRACE_REQUEST_GOT: /* by way of a balancer */
+        if (holds(message, record->b) && record->b != message->by && !message->bus)
+            hop_add(message, record, record->b, record->who);
+        break;
+    case TRACE_CALL_FAILED:
+        if (!holds(message, record->who) || message->failed)
+            break;
+        message->failed = record->who;
+        message->timed_out = record->b == REFUSED_TIMED_OUT;
+        break;
+    case TRACE_PUBLISHED:
+        if (message->bus || !holds(message, record->who))
+            break;
+        message->bus = record->who;
+        message->published_ns = record->time_ns;
+        message->subscribers = (uint32_t)record->b;
+        take_buses(world, message);
+        break;
+    default:
+        break;
+    }
+}
+
+static void hear_dropped(struct room *room, uint32_t i, const struct record *record)
+{
+    uint64_t at = record->b - room->seats.first;
+    struct room_reader *reader = at < room->seats.count ? &room_readers(room, i)[at] : NULL;
+    if (reader && reader->server == record->who)
+        reader->dropped = true;
+}
+
+/* The server that reads it writes it to the room, or gives it on and waits for the bus. */
+static void hear_got(struct room *room, const struct world *world, uint32_t i,
+                     const struct record *record)
+{
+    struct room_message *message = &room->messages[slot(room, i)];
+    if (!is_of(room, world, record->b))
+        return;
+    if (record->what == TRACE_MESSAGE_GOT) {
+        message->by = record->who;
+        message->passed_on = server_passes_on(world, record->who);
+    }
+    struct room_server *server = server_of(message, record->who);
+    if (server && !server->got_ns && (record->what == TRACE_BUS_HEARD || !message->passed_on))
+        server->got_ns = record->time_ns;
+}
+
+/* Readers without the message may have waited for this part to go on. */
+static void hear_resumed(struct room *room, const struct record *record)
+{
+    for (uint32_t i = 0; i < room->count; i++) {
+        struct room_message *message = &room->messages[slot(room, i)];
+        bool on_way = holds(message, record->who);
+        for (uint32_t k = 0; k < message->server_count; k++)
+            on_way = on_way || message->servers[k].id == record->who;
+        if (!on_way || message->got == room->seats.count)
+            continue;
+        message->stood = record->who;
+        message->stood_ns = record->time_ns;
+    }
+}
+
+void room_hear(struct room *room, const struct world *world, const struct record *record)
+{
+    switch (record->what) {
+    case TRACE_RESUMED:
+        hear_resumed(room, record);
+        return;
+    case TRACE_MESSAGE_SENT:
+        if (record->who == room->client)
+            hear_sent(room, world, record);
+        return;
+    case TRACE_MESSAGE_DELIVERED:
+    case TRACE_MESSAGE_RECOVERED:
+        if (record->who == room->client)
+            hear_delivered(room, world, record);
+        return;
+    case TRACE_MESSAGE_ENDED:
+    case TRACE_MESSAGE_GOT:
+    case TRACE_BUS_HEARD:
+    case TRACE_MESSAGE_DROPPED:
+    case TRACE_CALLED:
+    case TRACE_REQUEST_GOT:
+    case TRACE_CALL_FAILED:
+    case TRACE_PUBLISHED:
+        break;
+    default:
+        return;
+    }
+    uint32_t i = find(room, record->a);
+    if (i == room->count)
+        return;
+    if (record->what == TRACE_MESSAGE_ENDED)
+        room->messages[slot(room, i)].ended |= record->who == room->client;
+    else if (record->what == TRACE_MESSAGE_GOT || record->what == TRACE_BUS_HEARD)
+        hear_got(room, world, i, record);
+    else if (record->what == TRACE_MESSAGE_DROPPED)
+        hear_dropped(room, i, record);
+    else
+        hear_way(&room->messages[slot(room, i)], world, record);
+}

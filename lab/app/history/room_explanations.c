@@ -1,0 +1,241 @@
+/* Explains why members of a room missed a message or received it late. */
+#include "lab/app/history/rooms.h"
+#include "sim/client/room_view.h"
+
+#define SEATS_NAMED 5u /* of more their number is said */
+#define LATE_NS     (20 * MS_NS)
+#define LATE_TIMES  5
+
+enum room_state room_state(const struct room_message *message, const struct room_reader *reader)
+{
+    if (reader->got_ns)
+        return ROOM_GOT;
+    bool on_bus = message->passed_on && !message->ended;
+    return reader->waits || on_bus ? ROOM_NOT_YET : ROOM_NEVER;
+}
+
+uint64_t room_late_ns(const struct room_message *message, const struct room_reader *readers,
+                      uint32_t count)
+{
+    uint64_t first_ns = TIME_NEVER;
+    for (uint32_t i = 0; i < count; i++)
+        if (readers[i].got_ns && readers[i].got_ns - message->sent_ns < first_ns)
+            first_ns = readers[i].got_ns - message->sent_ns;
+    if (first_ns == TIME_NEVER)
+        return TIME_NEVER;
+    uint64_t late_ns = LATE_TIMES * first_ns;
+    return message->sent_ns + (late_ns > LATE_NS ? late_ns : LATE_NS);
+}
+
+bool room_is_plain(const struct room_reader *reader, uint64_t late_ns)
+{
+    return reader->got_ns && reader->got_ns < late_ns && reader->source == HISTORY_LIVE &&
+           !reader->duplicates;
+}
+
+/* --- causes ----------------------------------------------------------------------------------- */
+
+static const struct room_server *server_at(const struct room_message *message, uint32_t id)
+{
+    for (uint32_t i = 0; i < message->server_count; i++)
+        if (message->servers[i].id == id)
+            return &message->servers[i];
+    return NULL;
+}
+
+static bool is_paused(const struct world *world, uint32_t id)
+{
+    return id && component_at(world, id)->paused;
+}
+
+enum reason {
+    NOT_READ,
+    NO_BUS_AT,
+    NOT_SUBSCRIBED,
+    LOST_BUS,
+    BUS_SILENT,
+    BUS_UNREACHABLE,
+    NO_WAY,
+    CALL_FAILED,
+    BUS_BROKE,
+    UNCONNECTED,
+    DROPPED,
+    CONNECTION_ENDED,
+    PAUSED,
+    ON_ITS_WAY,
+    UNREAD,
+    SENT_AGAIN,
+    STOOD,
+    NOT_STORED,
+    NOT_PUBLISHED,
+    FETCHED,
+    RESENT,
+    DUPLICATED,
+    LATE
+};
+
+/* %s stands for a component. */
+static const char *const sentences[][LANGUAGES] = {
+    [NOT_READ] = {"No server read the message.", "어느 서버도 메시지를 읽지 못했습니다."},
+    [NO_BUS_AT] = {"Server %s has no message bus to reach the other servers.",
+                   "%s 서버에 메시지 버스(bus 설정)가 없어 다른 서버로 전달되지 않습니다."},
+    [NOT_SUBSCRIBED] = {"%s has no message bus to subscribe to.",
+                        "%s 서버에 메시지 버스(bus 설정)가 없어 채널을 구독하지 않습니다."},
+    [LOST_BUS] = {"%s was disconnected from the message bus.",
+                  "%s 서버와 메시지 버스의 연결이 끊겨 있었습니다."},
+    [BUS_SILENT] = {"%s timed out while publishing the message.",
+                    "%s 서버의 발행 요청이 타임아웃됐습니다."},
+    [BUS_UNREACHABLE] = {"%s could not connect to the message bus.",
+                         "%s 서버가 메시지 버스에 연결하지 못했습니다."},
+    [NO_WAY] = {"%s only subscribes because calls= is not set.",
+                "%s 서버는 calls= 설정이 없어 구독만 합니다."},
+    [CALL_FAILED] = {"A downstream call from %s failed.",
+                     "%s 서버의 다운스트림 호출이 실패했습니다."},
+    [BUS_BROKE] = {"The message bus did not deliver the message to %s.",
+                   "메시지 버스가 %s 서버에 메시지를 전달하지 못했습니다."},
+    [UNCONNECTED] = {"The client was not connected.", "접속해 있지 않았습니다."},
+    [DROPPED] = {"%s dropped the message because its send buffer was full.",
+                 "송신 버퍼가 가득 차서 %s 서버가 메시지를 버렸습니다."},
+    [CONNECTION_ENDED] = {"The connection closed before the message arrived.",
+                          "메시지가 도착하기 전에 연결이 끊겼습니다."},
+    [PAUSED] = {"The message is pending because %s is frozen.",
+                "%s 프로세스가 멈춰 있어 아직 전달되지 않았습니다."},
+    [ON_ITS_WAY] = {"The message is still in transit.", "메시지가 아직 전송 중입니다."},
+    [UNREAD] = {"The message arrived, but the app has not read it yet.",
+                "메시지는 도착했지만 앱이 아직 읽지 않았습니다."},
+    [SENT_AGAIN] = {"The message was late because a packet was retransmitted.",
+                    "패킷 재전송 때문에 늦게 도착했습니다."},
+    [STOOD] = {"The message was late because %s was frozen.",
+               "%s 프로세스가 멈춰 있어 늦게 도착했습니다."},
+    [NOT_STORED] = {"Server %s did not store the message.",
+                    "%s 서버가 메시지를 저장하지 못했습니다."},
+    [NOT_PUBLISHED] = {"Server %s stored the message but did not send it on.",
+                       "%s 서버가 메시지를 저장만 하고 전달하지 않았습니다."},
+    [FETCHED] = {"A catch-up request recovered the message.",
+                 "저장된 메시지를 조회해서 복구했습니다."},
+    [RESENT] = {"A resend recovered the message.", "재전송으로 복구했습니다."},
+    [DUPLICATED] = {"The message was shown again, because its copies have no common ID.",
+                    "ID로 중복을 가려낼 수 없어 같은 메시지가 다시 표시됐습니다."},
+    [LATE] = {"The message was late.", "메시지가 늦게 도착했습니다."},
+};
+
+struct cause {
+    enum reason reason;
+    uint32_t part;
+};
+
+static struct cause never_had(const struct room_message *message, const struct room_server *server)
+{
+    if (!message->by)
+        return (struct cause){NOT_READ, 0};
+    if (!message->passed_on)
+        return (struct cause){NO_BUS_AT, message->by};
+    if (!message->bus && message->failed)
+        return (struct cause){message->timed_out ? BUS_SILENT : BUS_UNREACHABLE, message->failed};
+    if (!message->bus && message->is_stored)
+        return (struct cause){NOT_PUBLISHED, message->by};
+    if (!message->bus)
+        return (struct cause){NO_WAY, message->by};
+    if (server->bus == BUS_HEARS)
+        return (struct cause){BUS_BROKE, server->id};
+    return (struct cause){server->bus != BUS_NONE ? LOST_BUS : NOT_SUBSCRIBED, server->id};
+}
+
+/* Of one that has not got it yet. */
+static struct cause waits_for(const struct world *world, const struct room *room,
+                              const struct room_message *message, const struct room_reader *reader,
+                              uint32_t seat)
+{
+    uint32_t paused = is_paused(world, reader->server) ? reader->server
+                      : is_paused(world, message->by)  ? message->by
+                                                       : 0;
+    for (uint32_t i = 0; i < message->hop_count && !paused; i++)
+        paused = is_paused(world, message->hops[i].to) ? message->hops[i].to : 0;
+    if (paused)
+        return (struct cause){PAUSED, paused};
+    bool unread = heard_unread(world, room->client, seat);
+    return (struct cause){unread ? UNREAD : ON_ITS_WAY, 0};
+}
+
+static struct cause cause_of(const struct world *world, const struct room *room,
+                             const struct room_message *message, const struct room_reader *reader,
+                             uint32_t seat)
+{
+    const struct room_server *server = server_at(message, reader->server);
+    enum room_state state = room_state(message, reader);
+    if (reader->duplicates)
+        return (struct cause){DUPLICATED, 0};
+    if (reader->source != HISTORY_LIVE)
+        return (struct cause){reader->source == HISTORY_RESEND ? RESENT : FETCHED, 0};
+    if (state == ROOM_GOT && message->stood && reader->got_ns >= message->stood_ns)
+        return (struct cause){STOOD, message->stood};
+    if (state == ROOM_GOT)
+        return (struct cause){reader->again ? SENT_AGAIN : LATE, 0};
+    if (state == ROOM_NOT_YET)
+        return waits_for(world, room, message, reader, seat);
+    if (!server)
+        return (struct cause){UNCONNECTED, 0};
+    if (message->has_history && message->by && !message->is_stored && !message->bus &&
+        !message->got)
+        return (struct cause){NOT_STORED, message->by};
+    if (message->failed && !message->passed_on && !message->got)
+        return (struct cause){CALL_FAILED, message->failed};
+    if (reader->dropped)
+        return (struct cause){DROPPED, server->id};
+    return server->got_ns ? (struct cause){CONNECTION_ENDED, 0} : never_had(message, server);
+}
+
+/* --- sentences -------------------------------------------------------------------------------- */
+
+/* Those of the room to whom the same happened. */
+struct group {
+    struct cause cause;
+    uint32_t count;
+    uint64_t seats[SEATS_NAMED];
+};
+
+static void tell(struct room_told *told, const struct world *world, const struct group *group,
+                 enum language language)
+{
+    struct text text = TEXT(told->words);
+    if (group->count > SEATS_NAMED) {
+        text_printf(&text, tr(language, "%s users: ", "사용자 %s명: "), GROUPED(group->count));
+    } else {
+        text_add(&text, tr(language, group->count == 1 ? "User " : "Users ", "사용자 "));
+        for (uint32_t i = 0; i < group->count; i++)
+            text_printf(&text, "%s%" PRIu64, i ? ", " : "", group->seats[i]);
+        text_add(&text, tr(language, ": ", "번: "));
+    }
+    text_printf(&text, sentences[group->cause.reason][language],
+                group->cause.part ? component_at(world, group->cause.part)->name : "");
+}
+
+uint32_t room_tell(const struct room *room, const struct world *world, uint32_t at,
+                   enum language language, struct room_told *told, uint32_t limit)
+{
+    const struct room_message *message = room_message_at(room, at);
+    const struct room_reader *readers = room_readers(room, at);
+    uint64_t late_ns = room_late_ns(message, readers, room->seats.count);
+    struct group groups[ROOM_TOLD];
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < room->seats.count; i++) {
+        if (room_is_plain(&readers[i], late_ns))
+            continue;
+        const struct cause cause =
+            cause_of(world, room, message, &readers[i], room->seats.first + i);
+        uint32_t k = 0;
+        while (k < count &&
+               (groups[k].cause.reason != cause.reason || groups[k].cause.part != cause.part))
+            k++;
+        if (k == ROOM_TOLD || k == limit)
+            continue;
+        if (k == count)
+            groups[count++] = (struct group){.cause = cause};
+        if (groups[k].count < SEATS_NAMED)
+            groups[k].seats[groups[k].count] = room->seats.first + i;
+        groups[k].count++;
+    }
+    for (uint32_t k = 0; k < count; k++)
+        tell(&told[k], world, &groups[k], language);
+    return count;
+}

@@ -1,0 +1,230 @@
+/* What a typed line means, wherever it is typed. */
+#include "lab/app/input/command_response.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "lab/app/building/panel.h"
+#include "lab/app/commands/command.h"
+#include "lab/app/input/dispatch.h"
+#include "lab/app/model/actions.h"
+#include "lab/app/building/building.h"
+#include "lab/app/model/guide.h"
+#include "lab/app/input/keys.h"
+#include "lab/app/compare/twins.h"
+#include "lab/app/compare/variant_text.h"
+#include "lab/app/model/variants.h"
+#include "lab/session/language/commands.h"
+#include "lab/session/shell.h"
+
+enum meaning app_answer_word(struct model *model, const char *line)
+{
+    if (model->session && shell_leaves(session_shell(model->session), line))
+        return MEANS_OTHER;
+    if (lab_word_leaves(line))
+        return MEANS_LEAVE;
+    if (strcmp(line, "home") == 0 || strcmp(line, "홈") == 0 || strcmp(line, "처음 화면") == 0)
+        return MEANS_HOME;
+    if (strcmp(line, "?") == 0 || strcmp(line, "도움말") == 0)
+        return MEANS_HELP;
+    if (strcmp(line, "L") != 0)
+        return MEANS_OTHER;
+    model_set_language(model, model->language == LANGUAGE_KO ? LANGUAGE_EN : LANGUAGE_KO);
+    model_tell(model, "%s", tr(model->language, "English (L)", "한국어 (L)"));
+    return MEANS_LANGUAGE;
+}
+
+/* 1 to 8 run a numbered command, 9 restarts the run, and 0 undoes a change in the sandbox. */
+static bool run_digit(struct model *model, char digit)
+{
+    const struct key key = {.code = KEY_CODE_TEXT, .letter = (unsigned char)digit, .utf8 = {digit}};
+    unsigned shows = model->screen->shows;
+    if (!(shows & SHOWS_CLOCK) || (model->guide && shows & SHOWS_PHONE))
+        return actions_press(model, &key);
+    if (digit == '9')
+        keys_restart(model);
+    else if (digit == '0' && shows & SHOWS_WORLD)
+        building_undo(model);
+    else
+        return digit != '0' && panel_press(model, (unsigned)(digit - '1'));
+    return true;
+}
+
+static bool press_digit(struct model *model, const char *line, struct app_answer *answer)
+{
+    const struct screen *asking = model->asking;
+    model->asking = FIELD_NONE;
+    model->last_command[0] = 0;
+    if (!run_digit(model, line[0])) {
+        model->asking = asking;
+        model_tell(model,
+                   tr(model->language, "There is no shortcut %s here.",
+                      "여기에는 %s번 단축 명령이 없습니다."),
+                   line);
+        return false;
+    }
+    if (model->last_command[0])
+        memcpy(answer->command, model->last_command, sizeof answer->command);
+    return model->last_command[0] || (!model->message[0] && !model->asking);
+}
+
+/* `&` alone says in what the twins differ, or how to make them. */
+static bool say_twins(struct model *model)
+{
+    if (!twins_exist(model)) {
+        model_tell(model, "%s",
+                   tr(model->language,
+                      "There is nothing to compare yet. `& COMMAND` creates variant B and runs the "
+                      "command only there.",
+                      "아직 비교할 변형이 없습니다. `& 명령`을 입력하면 변형 B를 만들고 B에서만 그 "
+                      "명령을 실행합니다."));
+        return false;
+    }
+    twins_add(&TEXT(model->answer), model);
+    snprintf(model->last_command, sizeof model->last_command, "&");
+    model->overlay = OVERLAY_ANSWER;
+    return true;
+}
+
+/* `& COMMAND`: A stays as it is, B does this. */
+static bool fork_world(struct model *model, const char *command)
+{
+    char line[LINE_BYTES + 16];
+    bool forked = session_forked(model->session);
+    snprintf(line, sizeof line, forked ? "b: %s" : "variant b %s", command);
+    bool done = forked ? model_command(model, line) : twins_fork(model, line);
+    if (done)
+        guide_changed(model, line);
+    model->wrong = 0; /* it counts in a line that was not typed */
+    return done;
+}
+
+static void answer_show(struct model *model)
+{
+    size_t first = strcspn(model->answer, "\n");
+    if (first + 1 < strlen(model->answer))
+        model->overlay = OVERLAY_ANSWER;
+    else
+        model_tell(model, "%.*s", (int)first, model->answer);
+}
+
+/* What the shell has to say stands around the answer. */
+static void answer_frame(struct model *model, struct shell *shell)
+{
+    char words[sizeof model->answer];
+    struct text text = TEXT(words);
+    if (!shell->said[0] && !shell->login[0])
+        return;
+    text_add(&text, shell->said);
+    text_add(&text, text.used && words[text.used - 1] != '\n' ? "\n" : "");
+    text_add(&text, model->answer);
+    shell_enter(shell, &text, model->language);
+    memcpy(model->answer, words, text.used + 1);
+    answer_show(model);
+}
+
+/* A line of the language, or one of a shell. */
+static bool command_do(struct model *model, const char *line)
+{
+    struct session *session = model->session;
+    struct shell shell = *session_shell(session); /* the command may open another session */
+    shell.chains = true;
+    shell.waits = false;
+    shell_read(&shell, session_variant(session, 0)->world, line, model->language);
+    *session_shell(session) = shell;
+    if (shell.end == SHELL_REFUSES) {
+        model_tell(model, "%s", shell.said);
+        session_shell(session)->rest[0] = 0;
+        return false;
+    }
+    if (shell.end == SHELL_RUNS) {
+        session_pipe(session, true);
+        bool done = model_command(model, shell.line);
+        if (model->session)
+            session_pipe(model->session, false);
+        if (!done && strncmp(shell.line, line, strlen(shell.line)) != 0)
+            model->wrong = 0; /* it counts in a line that was not typed */
+        if (!done)
+            return false;
+        guide_changed(model, shell.line);
+    }
+    if (model->session != session)
+        return true;
+    const struct text answer = {model->answer, sizeof model->answer, strlen(model->answer), false};
+    if (shell.end == SHELL_RUNS)
+        session_shell(session)->failed = shell_has_failed(&shell, &answer);
+    answer_frame(model, session_shell(session));
+    return true;
+}
+
+static void line_add(struct text *text, const char *words)
+{
+    text_add(text, words);
+    text_add(text, text->used && text->at[text->used - 1] != '\n' ? "\n" : "");
+}
+
+/* Commands with ; && || between them.  Their answers are shown as one. */
+static bool chain_do(struct model *model, const char *line)
+{
+    static const char *const later[LANGUAGES] = {
+        "The simulation is still running. Enter this command again when it stops: ",
+        "시뮬레이션이 아직 실행 중입니다. 멈춘 뒤에 이 명령을 다시 입력하세요: "};
+    char next[COMMAND_BYTES], words[sizeof model->answer];
+    struct text all = TEXT(words);
+    struct session *session = model->session;
+    if (!session_host(session)[0]) /* the cd of an ssh lasts for its line */
+        session_shell(session)->directory[0] = 0;
+    bool done = command_do(model, line);
+    if (model->session == session && !done)
+        session_shell(session)->failed = true;
+    if (!done || model->session != session || !session_shell(session)->rest[0])
+        return done; /* a line that is wrong at its start stays at the prompt */
+    line_add(&all, model->answer[0] ? model->answer : model->message);
+    while (model->session == session && shell_next(session_shell(session), &TEXT(next))) {
+        if (session_run_end(session) != TIME_NEVER) {
+            text_add(&all, later[model->language]);
+            line_add(&all, next);
+            break;
+        }
+        model->message[0] = model->answer[0] = 0;
+        done = command_do(model, next);
+        if (model->session == session && !done)
+            session_shell(session)->failed = true;
+        line_add(&all, done && model->answer[0] ? model->answer : model->message);
+    }
+    model->wrong = 0;
+    model->message[0] = 0;
+    memcpy(model->answer, words, all.used + 1);
+    answer_show(model);
+    return true;
+}
+
+static bool carry_out(struct model *model, const char *line, struct app_answer *answer)
+{
+    if (!model->session) {
+        model_tell(model, "%s",
+                   tr(model->language,
+                      "No system is running, so only theme and quit work. Other commands need a "
+                      "lesson or the sandbox.",
+                      "실행 중인 시스템이 없습니다. 여기서는 theme과 quit만 쓸 수 있고, 다른 "
+                      "명령은 강의나 샌드박스에서 쓸 수 있습니다."));
+        return false;
+    }
+    if (line[0] >= '0' && line[0] <= '9' && !line[1])
+        return press_digit(model, line, answer);
+    if (line[0] == '&') {
+        const char *command = line + 1 + strspn(line + 1, " ");
+        return *command ? fork_world(model, command) : say_twins(model);
+    }
+    return chain_do(model, line);
+}
+
+void app_answer(struct model *model, const char *line, struct app_answer *answer)
+{
+    model->message[0] = model->answer[0] = 0;
+    model->wrong = 0;
+    snprintf(answer->command, sizeof answer->command, "%s", line);
+    answer->meaning = app_answer_word(model, line);
+    if (answer->meaning == MEANS_OTHER)
+        answer->meaning = carry_out(model, line, answer) ? MEANS_DONE : MEANS_REFUSED;
+}

@@ -1,0 +1,49 @@
+/* Helpers for pictures that draw a system as a chain of boxes (ui_chain). */
+#ifndef LAB_APP_PICTURES_BOX_CHAIN_H
+#define LAB_APP_PICTURES_BOX_CHAIN_H
+
+#include "lab/app/pictures/map.h"
+#include "lab/app/pictures/picture.h"
+#include "lab/tui/ui/diagram.h"
+
+/* Returns the first component of a kind, or NULL. */
+const struct part *chain_first(const struct look *look, enum kind_id kind);
+/* Returns the first other server that this one calls, or NULL. */
+const struct part *chain_find_api(const struct look *look, const struct part *server);
+/* How much a counter grew in the last second, or -1 if neither its kind nor the world tracks it. */
+int64_t chain_rate(const struct look *look, const struct part *part, const char *metric);
+/* The client's requests per second as configured, which is the rate that a text states.  Without
+ * such a rate, it is the measured one. */
+int64_t chain_offered(const struct look *look, const struct part *client);
+/* Doubles `min` until it holds the amount, so that a grid of dots rarely changes its scale. */
+int64_t chain_capacity(int64_t min, int64_t amount);
+
+static inline const char *chain_tr(const struct stage *stage, const char *en, const char *ko)
+{
+    return tr(stage->model->language, en, ko);
+}
+
+/* A box for a component, with its `name` in views.def.  While the component is down, it is red and
+ * shows that state. */
+struct ui_node chain_node(const struct stage *stage, unsigned side, const struct part *part,
+                          const char *name, const char *title, int columns);
+const char *chain_database_name(const struct part *database); /* "MySQL" */
+/* A wire into a component, which fails while that component is down. */
+struct ui_wire chain_wire(const struct stage *stage, unsigned side, const struct part *to,
+                          bool flowing);
+/* The wire that leaves the client. */
+struct ui_wire chain_client_wire(const struct stage *stage, unsigned side);
+/* The client's box, with its acknowledged requests, and with its rate or its failures. */
+struct ui_node chain_client(struct stage *stage, unsigned side, const char *title);
+/* Replaces a box's dots with a meter.  A few dots cannot show that a limit has been reached. */
+void chain_use_meter(struct ui_box *box);
+/* The CPU usage of a component's host. */
+struct ui_meter chain_cpu(struct stage *stage, unsigned side, const struct part *part, bool hidden);
+
+/* Counts an answer that is a `.since`.  It stays at zero until the lesson's `mark`. */
+bool chain_count_since(struct stage *stage, unsigned side, struct tally *tally);
+/* Counts the writes that are at risk before the fault, and those that were lost after it. */
+struct tally chain_count_loss(const struct stage *stage, bool after_fault, int64_t at_risk,
+                              int64_t lost);
+
+#endif

@@ -1,0 +1,11 @@
+/* `view: phones` in a world that stores its messages. */
+#ifndef LAB_APP_PICTURES_CHAT_ROOM_HISTORY_H
+#define LAB_APP_PICTURES_CHAT_ROOM_HISTORY_H
+
+#include "lab/app/pictures/endpoints.h"
+
+/* `broker` is the servers' bus, or NULL. */
+void phones_history_draw(struct stage *stage, unsigned side, struct canvas *canvas,
+                         const struct part *broker);
+
+#endif

@@ -1,0 +1,55 @@
+/* A client's first requests, as they are read from the captured TCP segments and QUIC datagrams. */
+#ifndef LAB_APP_PICTURES_EXPLORE_PACKET_CAPTURE_H
+#define LAB_APP_PICTURES_EXPLORE_PACKET_CAPTURE_H
+
+#include "lab/app/pictures/explore/shapes.h"
+
+#define CAPTURED_MAX_REQUESTS 5
+#define CAPTURED_MAX_PACKETS  24
+
+enum request_phase { PHASE_TCP, PHASE_TLS, PHASE_QUIC, PHASE_REQUEST, PHASE_CLOSE };
+
+struct captured_packet {
+    const char *name;
+    uint64_t sent_ns, arrival_ns;
+    enum request_phase phase;
+    bool from_client, lost;
+    bool is_ack; /* Nothing waits for it, so its loss delays nothing. */
+};
+
+/* Times count from the first packet of the first request.  Acknowledgements of data, session
+ * tickets and further pieces of a message are left out, unless they were lost. */
+struct captured_request {
+    struct captured_packet packets[CAPTURED_MAX_PACKETS];
+    int count;
+    handle connection;
+    uint64_t
+        end_ns; /* When the response arrives, which may be in the future; 0 if none was sent. */
+    bool is_quic, has_request;
+    bool server_closes; /* The response has `Connection: close`. */
+};
+
+struct captured_requests {
+    struct captured_request list[CAPTURED_MAX_REQUESTS];
+    int count;
+    uint64_t start_ns; /* The time of the first packet on the world's clock. */
+    uint64_t now_ns;
+    uint64_t round_trip_ns;
+};
+
+void read_requests_from_packet_capture(const struct stage *stage, unsigned side,
+                                       const struct endpoints *ends,
+                                       struct captured_requests *requests);
+bool is_captured_segment_lost(const struct ladder_segment *segment);
+/* Formats a time with three significant digits at most: "0.5 ms", "1,200 ms". */
+const char *format_packet_capture_time(struct stage *stage, uint64_t time_ns);
+enum style get_request_phase_style(enum request_phase phase);
+
+/* Draws one packet as an arrow along `line`, on whose left the client is. */
+void flights_draw_packet(struct canvas *canvas, struct rect line,
+                         const struct captured_packet *packet, uint64_t now_ns);
+/* Draws the packets that open a request's connection, with one round trip in each row. */
+void flights_draw_handshake(struct stage *stage, const struct captured_request *request,
+                            uint64_t now_ns, struct canvas *canvas);
+
+#endif

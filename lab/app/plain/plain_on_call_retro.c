@@ -1,0 +1,165 @@
+/* The retrospective of a call as lines. */
+#include "lab/app/plain/plain_on_call.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "lab/course/incident/play/group.h"
+
+#define LINE_BYTES   1024
+#define MOMENTS_MOST 256
+#define WAYS_MOST    32
+
+/* All of them; or only what was blank before the questions. */
+static void moments_say(struct oncall *oncall, enum language language, bool faults)
+{
+    static struct oncall_moment moments[MOMENTS_MOST];
+    uint32_t count = oncall_moments(oncall, moments, MOMENTS_MOST);
+    for (uint32_t i = 0; i < count; i++) {
+        char when[24];
+        if (faults && !moments[i].fault)
+            continue;
+        oncall_since_add(&TEXT(when), moments[i].from_page_ns);
+        printf("%s  %s%s%s\n", when,
+               moments[i].words[0] ? moments[i].words
+                                   : tr(language, "(the fault, revealed after the three questions)",
+                                        "(장애 원인: 세 질문에 답하면 공개됩니다)"),
+               moments[i].found[0] ? "  " : "", moments[i].found);
+    }
+}
+
+/* False: it was left. */
+static bool questions_ask(struct oncall *oncall, enum language language)
+{
+    char line[LINE_BYTES];
+    printf("\n%s\n",
+           tr(language,
+              "Answer three questions before you see the root cause. Enter skips a question.",
+              "근본 원인을 보기 전에 세 가지 질문에 답해 보세요. Enter를 누르면 건너뜁니다."));
+    while (oncall_retro_asked(oncall) < ONCALL_QUESTIONS) {
+        uint32_t question = oncall_retro_asked(oncall);
+        if (!plain_call_read(oncall_retro_question(oncall, question), line, sizeof line))
+            return false;
+        oncall_retro_write(oncall, line);
+    }
+    return true;
+}
+
+static void losses_say(const char *words, const struct incident_losses *losses,
+                       enum language language)
+{
+    char line[300] = "";
+    oncall_losses_add(&TEXT(line), losses, language);
+    printf("%s: %s\n", words, line);
+}
+
+static void ways_say(struct oncall *oncall, enum language language)
+{
+    struct oncall_way ways[WAYS_MOST];
+    struct oncall_period periods[ONCALL_PERIODS];
+    char words[LINE_BYTES];
+    for (uint32_t i = 0, count = oncall_earlier_periods(oncall, periods); i < count; i++)
+        losses_say(periods[i].words, &periods[i].losses, language);
+    oncall_compared_period_add(oncall, &TEXT(words));
+    printf("\n%s\n", words);
+    for (uint32_t i = 0, count = oncall_ways(oncall, ways, WAYS_MOST); i < count; i++) {
+        snprintf(words, sizeof words, "%s%s  %s%s%s%s", ways[i].yours ? "> " : "- ",
+                 ways[i].met ? tr(language, "pass", "통과") : tr(language, "fail", "실패"),
+                 ways[i].words, ways[i].refused ? " (" : "",
+                 ways[i].refused ? tr(language, "some commands failed at that point",
+                                      "그 시점에는 일부 명령이 실패함")
+                                 : "",
+                 ways[i].refused ? ")" : "");
+        losses_say(words, &ways[i].losses, language);
+        oncall_missed_goals_add(oncall, &TEXT_CLEARED(words), &ways[i]);
+        if (*words)
+            printf("        %s\n", words);
+    }
+    const struct incident *incident = oncall_incident(oncall);
+    for (uint32_t i = 0; i < incident->goal_count; i++) {
+        char line[300] = "";
+        incident_goal_add(&TEXT(line), &incident->goals[i], language);
+        printf("%s: %s\n", tr(language, "Goal", "목표"), line);
+    }
+}
+
+static void remarks_say(struct oncall *oncall)
+{
+    char words[4096];
+    struct text text = TEXT_CLEARED(words);
+    oncall_verdict_add(oncall, &text);
+    text_add_char(&text, '\n');
+    oncall_remarks_add(oncall, &text);
+    oncall_credits_add(oncall, &text);
+    printf("%s", words);
+}
+
+static void cause_say(const struct oncall *oncall, enum language language)
+{
+    for (size_t i = 0; i < ONCALL_OPENED; i++) {
+        printf("\n%s\n", oncall_opened[i].heading.in[language]);
+        plain_call_part(oncall, oncall_opened[i].part);
+    }
+}
+
+static void save(struct oncall *oncall, bool replay)
+{
+    char message[LINE_BYTES];
+    oncall_save(oncall, replay, &TEXT(message));
+    printf("%s\n", message);
+}
+
+static bool begin_again(struct oncall *oncall, enum language language)
+{
+    char line[LINE_BYTES];
+    struct error error;
+    int64_t failed = -1;
+    if (!plain_call_read(tr(language, "How many requests will fail this time?",
+                            "이번에는 요청이 몇 건 실패할까요?"),
+                         line, sizeof line))
+        return false;
+    if (!lesson_guess_number(line, &failed))
+        failed = -1;
+    return oncall_again(oncall, failed, &error);
+}
+
+bool plain_call_retro(struct oncall *oncall, const struct plain_player *player, uint64_t started_ms)
+{
+    const enum language language = player->language;
+    char line[LINE_BYTES];
+    printf("\n%s\n\n", tr(language, "Retrospective", "회고"));
+    moments_say(oncall, language, false);
+    if (!questions_ask(oncall, language))
+        return false;
+    printf("\n%s\n",
+           tr(language,
+              "Simulating other responses from the moment of your first change. This can take a "
+              "minute.",
+              "첫 변경 시점부터 다른 대응 방법을 시뮬레이션합니다. 최대 1분 정도 걸립니다."));
+    fflush(stdout);
+    while (oncall_retro_work(oncall, 0))
+        ;
+    oncall_keep(oncall, player->progress, started_ms, player->wall_ms());
+    printf("\n%s\n", tr(language, "The fault", "발생한 장애"));
+    moments_say(oncall, language, true);
+    printf("\n");
+    ways_say(oncall, language);
+    remarks_say(oncall);
+    cause_say(oncall, language);
+    for (;;) {
+        printf("\n%s\n%s\n",
+               tr(language,
+                  "Type 1 to retry or 3 to save this retrospective as Markdown. Enter exits.",
+                  "재도전은 1, 회고 저장(Markdown)은 3, 종료는 Enter를 누르세요."),
+               tr(language, "share saves a world file that replays this run.",
+                  "share를 입력하면 이번 실행을 재현하는 시나리오 파일을 저장합니다."));
+        if (!plain_call_read("", line, sizeof line) || !line[0])
+            return false;
+        if (strcmp(line, "1") == 0)
+            return begin_again(oncall, language);
+        if (strcmp(line, "3") == 0)
+            save(oncall, false);
+        if (strcmp(line, "share") == 0 || strcmp(line, "s") == 0)
+            save(oncall, true);
+    }
+}

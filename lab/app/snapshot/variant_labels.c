@@ -1,0 +1,76 @@
+/* What each of the twins is called: the settings that differ, else what was done to it alone. */
+#include <string.h>
+
+#include "lab/app/model/variants.h"
+#include "lab/app/numbers/figures.h"
+#include "lab/app/snapshot/variant_snapshots.h"
+
+#define SAID_MOST (LINE_BYTES / 4) /* No more settings fit into a label. */
+
+struct said_setting {
+    const char *key;
+    char value[sizeof((struct difference *)0)->setting[0]];
+};
+
+struct settings {
+    struct text text;
+    const struct look *look;
+    const struct world *world;
+    unsigned side;
+    struct said_setting said[SAID_MOST];
+    unsigned said_count;
+};
+
+/* stack=tomcat says it already. */
+static bool is_implied(const struct settings *settings, const struct difference *difference)
+{
+    const struct part *part = look_part(settings->look, difference->owner);
+    unsigned row = (unsigned)(difference->parameter - difference->kind->parameters);
+    return part && figures_is_implied(settings->world, part, row);
+}
+
+static bool is_said(const struct settings *settings, const char *key, const char *value)
+{
+    for (unsigned i = 0; i < settings->said_count; i++)
+        if (strcmp(settings->said[i].key, key) == 0 && strcmp(settings->said[i].value, value) == 0)
+            return true;
+    return false;
+}
+
+/* appendonly yes, as redis.conf says it; what several parts have in common is said once. */
+static void setting_add(void *user, const struct difference *difference)
+{
+    struct settings *settings = user;
+    if (!difference->parameter)
+        return; /* The command that changed a route's lines is shorter than the lines. */
+    const char *key = difference->parameter->name, *value = difference->setting[settings->side];
+    if (settings->said_count == SAID_MOST || is_implied(settings, difference) ||
+        is_said(settings, key, value))
+        return;
+    struct said_setting *said = &settings->said[settings->said_count++];
+    said->key = key;
+    text_add(&TEXT(said->value), value);
+    text_printf(&settings->text, "%s%s %s", settings->text.used ? ", " : "", key,
+                *value ? value : "\"\"");
+}
+
+/* A `set` is left out, because the settings that differ already say what it did. */
+static void append_command(void *user, const struct command *command, const char *line)
+{
+    struct text *text = user;
+    if (strcmp(command_word(command, 0), "set") != 0)
+        text_printf(text, "%s%s", text->used ? ", " : "", line);
+}
+
+void twins_differs_take(struct model *model, struct world *const worlds[2])
+{
+    for (unsigned side = 0; side < 2; side++) {
+        uint32_t variant = twins_variant(model, side);
+        struct settings settings = {.text = TEXT_CLEARED(model->twins.differs[side]),
+                                    .look = &model->twins.looks[variant],
+                                    .world = worlds[side],
+                                    .side = side};
+        differ_settings(worlds[0], worlds[1], setting_add, &settings);
+        session_each_change(model->session, variant, append_command, &settings.text);
+    }
+}

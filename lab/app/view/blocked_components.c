@@ -1,0 +1,65 @@
+/* Spreads what is dead to all who need it. */
+#include "lab/app/view/blocked_components.h"
+
+#include "lab/app/diagram/health.h"
+
+static uint16_t place_of(const struct look *look, uint32_t id)
+{
+    const struct part *part = look_part_id(look, id);
+    return part ? (uint16_t)(part - look->parts) : LOOK_PARTS;
+}
+
+/* Where requests would go now decides; where none of these is known, any that could answer. */
+static bool is_met(const struct needs *needs, uint32_t need)
+{
+    const struct look *look = needs->look;
+    bool any_used = false, used_well = false, any_well = false;
+    for (uint32_t i = 0; i < look->call_count; i++) {
+        const struct look_call *call = &look->calls[i];
+        if (needs->by[i] != needs->by[need] || call->need != look->calls[need].need)
+            continue;
+        bool well = !call->cut && !needs->broken[needs->of[i]];
+        any_used = any_used || call->used;
+        used_well = used_well || (call->used && well);
+        any_well = any_well || well;
+    }
+    return any_used ? used_well : any_well;
+}
+
+/* The first call for a need that is not met; -1 none. */
+static int unmet(const struct needs *needs, uint32_t part)
+{
+    for (uint32_t i = 0; i < needs->look->call_count; i++)
+        if (needs->by[i] == part && !needs->look->calls[i].optional && !is_met(needs, i))
+            return (int)i;
+    return -1;
+}
+
+void needs_take(struct needs *needs, const struct look *look)
+{
+    needs->look = look;
+    for (uint32_t i = 0; i < look->call_count; i++) {
+        const struct look_call *call = &look->calls[i];
+        needs->by[i] = place_of(look, call->taken ? call->to : call->from);
+        needs->of[i] = place_of(look, call->taken ? call->from : call->to);
+        if (call->copies || needs->of[i] == LOOK_PARTS)
+            needs->by[i] = LOOK_PARTS;
+    }
+    for (uint32_t i = 0; i < look->part_count; i++)
+        needs->broken[i] = health_of(look, &look->parts[i]) >= HEALTH_PAUSED;
+    for (bool spreads = true; spreads;) {
+        spreads = false;
+        for (uint32_t i = 0; i < look->part_count; i++)
+            if (!needs->broken[i] && unmet(needs, i) >= 0)
+                spreads = needs->broken[i] = true;
+    }
+}
+
+const struct part *needs_missing(const struct needs *needs, const struct part *part)
+{
+    int call = unmet(needs, (uint32_t)(part - needs->look->parts));
+    const struct part *needed = call < 0 ? NULL : &needs->look->parts[needs->of[call]];
+    bool gone =
+        needed && (needs->look->calls[call].cut || health_of(needs->look, needed) >= HEALTH_PAUSED);
+    return gone ? needed : NULL;
+}

@@ -1,0 +1,24 @@
+/* The Connect block: how a real app reaches a simulated Redis or Sentinel. */
+#ifndef LAB_APP_VIEW_CONNECTION_HELP_H
+#define LAB_APP_VIEW_CONNECTION_HELP_H
+
+#include "lab/app/model/screens.h"
+#include "lab/tui/ui/controls.h"
+
+#define CONNECT_MIN_ROWS 6
+#define CONNECT_ROWS     11 /* It never takes more. */
+
+/* Whether a port can be opened for this component here.  `part` may be NULL. */
+bool connect_applies(const struct model *model, const struct part *part);
+/* The component's open port, or 0. */
+unsigned connect_port(const struct model *model, const struct part *part);
+/* Draws a framed card at the top of the area.  Without an open port, it offers to open one. */
+void connect_draw(struct canvas *canvas, struct rect area, const struct model *model,
+                  const struct part *part);
+
+/* For model->selected: Enter opens the ports or shows the app, and 1-4 copy a line. */
+extern const struct action connect_keys[];
+/* Only the digits. */
+extern const struct action connect_copy_keys[];
+
+#endif

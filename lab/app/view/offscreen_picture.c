@@ -1,0 +1,281 @@
+/* Draws a picture for one case or two, on the screen or off it, and in its form for Guess. */
+#include "lab/app/view/offscreen_picture.h"
+
+#include <string.h>
+
+static void side_draw(struct stage *stage, unsigned side, struct canvas *canvas)
+{
+    if (canvas->parts)
+        canvas->parts->group = side;
+    stage->picture->draw(stage, side, canvas);
+}
+
+void picture_draw_stage(struct stage *stage, struct canvas *canvas)
+{
+    if (stage->sides == 1 || stage->picture->whole) {
+        side_draw(stage, 0, canvas);
+        return;
+    }
+    /* Both halves are equally wide, so that equal amounts look equal. */
+    int half = (canvas->columns - (canvas->large ? 4 : 2)) / 2;
+    for (unsigned side = 0; side < STAGE_SIDES; side++) {
+        struct rect area = {1, side ? canvas->columns - half : 0, canvas->rows - 1, half};
+        struct canvas part;
+        ui_heading(canvas, 0, area.column, half, stage->cases[side], NULL);
+        if (!ui_part_begin(&part, canvas, area))
+            continue;
+        side_draw(stage, side, &part);
+        ui_part_end(&part, canvas, area);
+    }
+}
+
+/* --- Sketches --------------------------------------------------------------------------------- */
+
+/* Boxes are centered in their rows, which may leave more than one blank row below the headings. */
+static void headings_lower(struct canvas *canvas)
+{
+    int row = 0;
+    while (row + 3 < canvas->rows && canvas_is_blank(canvas, row + 1, 0) &&
+           canvas_is_blank(canvas, row + 2, 0))
+        row++;
+    for (int column = 0; row > 0 && column < canvas->columns; column++) {
+        struct cell *heading = &canvas->cells[column];
+        struct cell *lowered = &canvas->cells[(row * canvas->columns) + column], blank = *lowered;
+        *lowered = *heading;
+        *heading = blank;
+    }
+}
+
+bool sketch_draw(struct sketch *sketch, struct stage *stage, unsigned side,
+                 const struct canvas *like, int rows, int columns)
+{
+    struct canvas *canvas = &sketch->canvas;
+    sketch_release(sketch);
+    if (!ui_part_begin(canvas, like, (struct rect){0, 0, rows, columns}))
+        return false;
+    canvas->parts = &sketch->parts;
+    canvas->origin_row = canvas->origin_column = 0;
+    stage->bare = true;
+    stage->alone = side != SKETCH_ALL_SIDES;
+    if (stage->alone)
+        side_draw(stage, side, canvas);
+    else
+        picture_draw_stage(stage, canvas);
+    stage->bare = stage->alone = false;
+    if (side == SKETCH_ALL_SIDES && stage->sides > 1 && !stage->picture->whole)
+        headings_lower(canvas);
+    sketch->bottom = rows;
+    while (sketch->bottom > 0 && canvas_is_blank(canvas, sketch->bottom - 1, 0))
+        sketch->bottom--;
+    while (sketch->top < sketch->bottom && canvas_is_blank(canvas, sketch->top, 0))
+        sketch->top++;
+    return true;
+}
+
+void sketch_release(struct sketch *sketch)
+{
+    canvas_release(&sketch->canvas);
+    sketch->parts.count = sketch->top = sketch->bottom = 0;
+}
+
+int sketch_rows(const struct stage *stage, unsigned side, int columns, int available)
+{
+    bool headings = side == SKETCH_ALL_SIDES && stage->sides > 1 && !stage->picture->whole;
+    return ui_min(available, stage->picture->rows ? stage->picture->rows(stage, columns)
+                                                  : PICTURE_MAX_ROWS + headings);
+}
+
+static void cell_dim(struct cell *cell)
+{
+    if (cell->style == STYLE_BAD || cell->style == STYLE_LINE || cell->style == STYLE_RAISED ||
+        cell->background != STYLE_BASE)
+        return;
+    /* The box-drawing characters and the shapes start with these bytes in UTF-8. */
+    bool is_graphic = cell->bytes[0] == '\xe2' && strchr("\x94\x95\x96\x97", cell->bytes[1]);
+    cell->style = is_graphic ? STYLE_LINE : STYLE_MUTED;
+    cell->bold = false;
+}
+
+void sketch_dim(struct canvas *canvas, struct rect area, const struct rect *kept, int count)
+{
+    for (int row = area.row; row < ui_min(area.row + area.rows, canvas->rows); row++)
+        for (int column = area.column; column < ui_min(area.column + area.columns, canvas->columns);
+             column++) {
+            bool keep = false;
+            for (int i = 0; i < count; i++)
+                keep = keep || ui_rect_contains(kept[i], row, column);
+            if (!keep)
+                cell_dim(&canvas->cells[row * canvas->columns + column]);
+        }
+}
+
+void sketch_copy(const struct sketch *sketch, int first, int end, struct canvas *canvas,
+                 struct rect area)
+{
+    struct canvas rows = sketch->canvas;
+    rows.rows = ui_min(ui_min(end, rows.rows) - first, area.rows);
+    if (rows.rows < 1)
+        return;
+    rows.cells += (size_t)first * (size_t)rows.columns;
+    canvas_paste(canvas, area.row, area.column, &rows);
+    canvas->scroll_most = rows.scroll_most ? rows.scroll_most : canvas->scroll_most;
+}
+
+bool sketch_has_boxes(const struct sketch *sketch)
+{
+    for (int i = 0; i < sketch->parts.count; i++)
+        if (sketch->parts.list[i].is_box)
+            return true;
+    return false;
+}
+
+/* --- A box as a row --------------------------------------------------------------------------- */
+
+static bool line_has_alarm(const struct stage *stage, const char *line)
+{
+    const struct amount *amount = stage_amount_of(stage, line);
+    return amount && amount->alarm;
+}
+
+bool sketch_box_has_alarm(const struct stage *stage, const struct ui_box *box)
+{
+    for (int i = 0; i < UI_BOX_LINES; i++)
+        if (line_has_alarm(stage, box->lines[i]))
+            return true;
+    return line_has_alarm(stage, box->legend);
+}
+
+static enum style meter_style(const struct ui_meter *meter)
+{
+    return meter->style ? meter->style : ui_utilization_style(meter->used, meter->total);
+}
+
+bool sketch_meter_has_alarm(const struct ui_meter *meter)
+{
+    return meter->used > 0 && (meter_style(meter) == STYLE_WARN || meter_style(meter) == STYLE_BAD);
+}
+
+static const char *meter_text(struct stage *stage, const struct ui_meter *meter)
+{
+    if (!meter->total || !meter->value)
+        return NULL;
+    enum style style = sketch_meter_has_alarm(meter) ? meter_style(meter) : STYLE_TEXT;
+    return stage_print(stage, "%s%s" UI_STYLED("%s"), meter->label ? meter->label : "",
+                       meter->label ? " " : "", UI_LETTER(style | STYLE_BOLD), meter->value);
+}
+
+/* Lists what a box says, with its red and amber amounts first.  Returns the number of lines. */
+static int box_lines(struct stage *stage, const struct ui_box *box, int columns, const char **lines)
+{
+    int count = 0;
+    /* A meter with a style of its own is the box's subject, and not the load of a resource. */
+    bool meter_leads = sketch_meter_has_alarm(&box->meter) || box->meter.style;
+    for (int alarms = 1; alarms >= 0; alarms--) {
+        for (int i = 0; i < UI_BOX_LINES; i++) {
+            const char *line = UI_FIT(columns, box->lines[i], box->short_lines[i]);
+            if (line[strspn(line, " ")] && line_has_alarm(stage, box->lines[i]) == alarms)
+                lines[count++] = line;
+        }
+        if (alarms && line_has_alarm(stage, box->legend) && ui_width(box->legend) <= columns)
+            lines[count++] = box->legend;
+        const char *meter = UI_FIT(columns, meter_text(stage, &box->meter));
+        if (*meter && meter_leads == alarms)
+            lines[count++] = meter;
+    }
+    return count;
+}
+
+int sketch_row_draw(struct stage *stage, struct canvas *canvas, struct rect area,
+                    const struct ui_box *box, bool detailed)
+{
+    const char *lines[UI_BOX_LINES + 2], *title = box->title ? box->title : "";
+    if (box->state)
+        title = UI_FIT(area.columns, stage_print(stage, "%s " UI_BAD_BOLD("%s"), title, box->state),
+                       title);
+    int end = area.column + area.columns, room = area.columns - ui_width(title) - 1;
+    int count = box_lines(stage, box, area.columns - 2, lines);
+    int first = count && ui_width(lines[0]) > room; /* It then gets a row of its own. */
+    count = detailed ? count : ui_min(count, 1);
+    if (!canvas || area.rows < 1)
+        return ui_max(1, first + count);
+    int start = ui_text_ellipsis(canvas, area.row, area.column, end, STYLE_STRONG, title) + 1;
+    int rule = end - start - (count && !first ? ui_width(lines[0]) + 1 : 0);
+    ui_repeat(canvas, area.row, start, rule, box->border ? box->border : STYLE_LINE, "─");
+    for (int i = 0; i < count && first + i < area.rows; i++)
+        ui_right(canvas, area.row + first + i, end, STYLE_MUTED, lines[i]);
+    return ui_max(1, first + count);
+}
+
+/* --- Guess ------------------------------------------------------------------------------------ */
+
+/* Whether two labels are the same apart from their numbers, which differ by chance. */
+static bool same_wording(const char *a, const char *b)
+{
+    static const char digits[] = "0123456789,.";
+    char plain[2][160];
+    ui_unstyled(plain[0], sizeof plain[0], a);
+    ui_unstyled(plain[1], sizeof plain[1], b);
+    for (a = plain[0], b = plain[1];; a++, b++) {
+        a += strspn(a, digits);
+        b += strspn(b, digits);
+        if (*a != *b || !*a)
+            return *a == *b;
+    }
+}
+
+static bool boxes_look_alike(const struct ui_box *a, const struct ui_box *b)
+{
+    bool alike = strcmp(a->title ? a->title : "", b->title ? b->title : "") == 0 &&
+                 same_wording(a->state, b->state) && same_wording(a->tag, b->tag) &&
+                 same_wording(a->legend, b->legend) && a->dots.capacity == b->dots.capacity;
+    for (int i = 0; i < UI_BOX_LINES; i++)
+        alike = alike && same_wording(a->lines[i], b->lines[i]);
+    return alike;
+}
+
+bool picture_cases_look_alike(struct stage *stage)
+{
+    static struct sketch sketches[STAGE_SIDES]; /* They are too large for the web page's stack. */
+    const struct ui_parts *left = &sketches[0].parts, *right = &sketches[1].parts;
+    size_t used = stage->used;
+    bool alike = stage->sides == STAGE_SIDES && !stage->picture->whole;
+    for (unsigned side = 0; side < STAGE_SIDES; side++)
+        alike = alike && sketch_draw(&sketches[side], stage, side, &(struct canvas){.large = true},
+                                     PICTURE_MAX_ROWS, SKETCH_WIDE_COLUMNS);
+    alike = alike && sketch_has_boxes(&sketches[0]) && left->count == right->count;
+    for (int i = 0; alike && i < left->count; i++)
+        alike = boxes_look_alike(&left->list[i].box, &right->list[i].box);
+    for (unsigned side = 0; side < STAGE_SIDES; side++)
+        sketch_release(&sketches[side]);
+    stage_rewind(stage, used);
+    return alike;
+}
+
+static int guess_draw(struct stage *stage, const struct canvas *like, struct canvas *canvas,
+                      struct rect area)
+{
+    static struct sketch sketch;
+    size_t used = stage->used;
+    bool was_open = stage->open;
+    stage->open = true;
+    unsigned side = picture_cases_look_alike(stage) ? 0 : SKETCH_ALL_SIDES;
+    sketch_draw(&sketch, stage, side, like, sketch_rows(stage, side, area.columns, area.rows),
+                area.columns);
+    int rows = sketch.bottom - sketch.top;
+    if (canvas)
+        sketch_copy(&sketch, sketch.top, sketch.bottom, canvas, area);
+    sketch_release(&sketch);
+    stage->open = was_open;
+    stage_rewind(stage, used);
+    return rows;
+}
+
+int picture_draw_guess(struct stage *stage, struct canvas *canvas, struct rect area)
+{
+    return guess_draw(stage, canvas, canvas, area);
+}
+
+int picture_guess_rows(struct stage *stage, const struct canvas *canvas, struct rect area)
+{
+    return guess_draw(stage, canvas, NULL, area);
+}

@@ -1,0 +1,228 @@
+/* The forms of KakaoTalk, Zoom, Discord, Slack and Meet, in English and Korean. */
+#include "lab/base/paste/message_headers.h"
+
+#include <string.h>
+#include <strings.h>
+
+#define DIGITS     "0123456789"
+#define NAME_WORDS 3
+
+static const char *const half_days[] = {"AM", "PM", "오전", "오후", NULL};
+static const char *const days[] = {
+    "Today",    "Yesterday", "at",     "오늘",   "어제",   "January",   "February",  "March",
+    "April",    "May",       "June",   "July",   "August", "September", "October",   "November",
+    "December", "Jan",       "Feb",    "Mar",    "Apr",    "Jun",       "Jul",       "Aug",
+    "Sep",      "Oct",       "Nov",    "Dec",    "Monday", "Tuesday",   "Wednesday", "Thursday",
+    "Friday",   "Saturday",  "Sunday", "월요일", "화요일", "수요일",    "목요일",    "금요일",
+    "토요일",   "일요일",    NULL};
+static const char *const notices[] = {"님이 들어왔습니다",
+                                      "님이 나갔습니다",
+                                      "님을 초대했습니다",
+                                      "님을 초대하였습니다",
+                                      "님을 내보냈습니다",
+                                      "님과 카카오톡 대화",
+                                      "저장한 날짜 :",
+                                      "Date Saved :",
+                                      "joined this chatroom",
+                                      "left this chatroom",
+                                      "KakaoTalk Chats with",
+                                      "Date,User,Message",
+                                      NULL};
+/* Zoom: before the writer, and between the writer and the readers. */
+static const char *const froms[] = {"From ", "시작 ", "발신자 ", NULL};
+static const char *const tos[] = {" to ", " 수신자 ", " 님이 ", "님이 ", "에서 ", " 대상 ", NULL};
+
+static bool is_letter(char c)
+{
+    return (c | 0x20) >= 'a' && (c | 0x20) <= 'z';
+}
+
+/* The bytes of the word that stands there; 0 none. */
+static size_t word_of(const char *at, const char *const *words)
+{
+    for (; *words; words++) {
+        size_t bytes = strlen(*words);
+        if (strncasecmp(at, *words, bytes) == 0 &&
+            !(is_letter(at[bytes - 1]) && is_letter(at[bytes])))
+            return bytes;
+    }
+    return 0;
+}
+
+static const char *first_of(const char *line, const char *const *words)
+{
+    for (; *words; words++)
+        if (strstr(line, *words))
+            return strstr(line, *words);
+    return NULL;
+}
+
+/* 3:25, 19:02:11, 00:00:10.250 */
+static size_t clock_bytes(const char *at)
+{
+    size_t bytes = strspn(at, DIGITS), hours = bytes;
+    if (hours < 1 || hours > 2)
+        return 0;
+    while (at[bytes] == ':' && strspn(at + bytes + 1, DIGITS) == 2)
+        bytes += 3;
+    if (bytes == hours + 6 && at[bytes] == '.')
+        bytes += 1 + strspn(at + bytes + 1, DIGITS);
+    return bytes > hours ? bytes : 0;
+}
+
+/* Where a date ends; how many numbers and words it has. */
+static const char *date_end(const char *at, unsigned *parts)
+{
+    static const char *const units[] = {"년", "월", "일", ".", "/", "-", NULL};
+    for (*parts = 0; !clock_bytes(at); ++*parts) {
+        size_t bytes = strspn(at, DIGITS), unit = word_of(at + bytes, units);
+        if (bytes > 4 || (bytes && !unit && !*parts))
+            break;
+        bytes = bytes ? bytes + unit : word_of(at, days);
+        if (!bytes)
+            break;
+        at += bytes + strspn(at + bytes, ", ");
+    }
+    return at;
+}
+
+/* Behind a time, which may have a date before it and brackets around it; NULL: none is there. */
+static const char *time_end(const char *at, struct head *head)
+{
+    unsigned parts;
+    bool bracket = *at == '[';
+    at = date_end(at + bracket, &parts);
+    size_t before = word_of(at, half_days);
+    at += before + strspn(at + before, " ");
+    const char *clock = at, *end = at + clock_bytes(at);
+    if (end == clock)
+        return NULL;
+    size_t blank = *end == ' ', after = before ? 0 : word_of(end + blank, half_days);
+    at = after ? end + blank + after : end;
+    if (bracket && *at++ != ']')
+        return NULL;
+    head->clock = clock;
+    head->clock_end = end;
+    head->half_day = !bracket && (before || after);
+    return at;
+}
+
+static bool is_date_line(const char *line)
+{
+    unsigned parts;
+    const char *end = date_end(line + strspn(line, "- "), &parts);
+    return !end[strspn(end, "- ")] && parts >= 3 && strstr(line, "20");
+}
+
+bool head_may_be_name(const char *from, const char *end)
+{
+    unsigned words = 1;
+    for (const char *at = from; at < end; at++) {
+        words += *at == ' ';
+        if (strchr(":=?!\"{", *at))
+            return false;
+    }
+    return end - from > 1 && end - from < CHAT_NAME_BYTES && words <= NAME_WORDS &&
+           (is_letter(*from) || (unsigned char)*from >= 0x80);
+}
+
+static struct head named(struct head head, const char *name, const char *end, const char *text)
+{
+    while (end > name && end[-1] == ' ')
+        end--;
+    head.kind = head.clock ? HEAD_TIMED : HEAD_NAME;
+    head.name = name;
+    head.name_end = end;
+    head.text = text + strspn(text, " ");
+    return head;
+}
+
+/* "From Minsu to Everyone" up to `end`; also a name alone. */
+static struct head addressed(struct head head, const char *at, const char *end, const char *text)
+{
+    at += word_of(at, froms);
+    for (const char *const *to = tos; *to; to++) {
+        const char *found = strstr(at, *to);
+        if (found && found > at && found < end)
+            end = found;
+    }
+    return named(head, at, end > at ? end : at, text);
+}
+
+/* Exports of KakaoTalk, Zoom's file, and the time alone between the messages of one writer. */
+static struct head time_first(struct head head, const char *line, const char *at)
+{
+    struct head second = {0};
+    bool comma = *at == ',';
+    const char *quoted = strstr(at, "\",\""), *colon = strchr(at, ':');
+    if (comma && at[1] == '"' && quoted && quoted > at + 1)
+        return named(head, at + 2, quoted, quoted + 3);
+    if (comma && time_end(at + 1, &second)) /* Meet's file: from when to when */
+        return (struct head){.kind = HEAD_NOTICE, .text = ""};
+    at += strspn(at, ", ");
+    if (colon && colon > at && (*line != '[' || head_may_be_name(at, colon)))
+        return addressed(head, at, colon, colon + 1);
+    head.kind = comma || colon == at ? HEAD_NOTICE : !*at || *line == '[' ? HEAD_TIME : HEAD_NONE;
+    head.text = head.kind == HEAD_NONE ? line : at;
+    return head;
+}
+
+/* The longest of the names that the line begins with; 0 none. */
+static size_t known_bytes(const char *line, const char *const *names, uint32_t count)
+{
+    size_t most = 0;
+    for (uint32_t i = 0; i < count; i++) {
+        size_t bytes = strlen(names[i]);
+        if (bytes > most && bytes > 1 && strncasecmp(line, names[i], bytes) == 0 &&
+            (!line[bytes] || line[bytes] == ' ' || line[bytes] == ':'))
+            most = bytes;
+    }
+    return most;
+}
+
+/* "minsu — Today at 3:21 PM", "minsu [3:21 PM]", "Minsu to Everyone 3:21 PM".  A sentence may end
+ * in a time too, so something more has to speak for a head. */
+static bool time_last(const char *line, size_t known, struct head *head)
+{
+    static const char *const everyone[] = {" to Everyone", " to everyone", "모두에게", NULL};
+    for (const char *at = strchr(line, ' '); at && at - line < 2L * CHAT_NAME_BYTES;
+         at = strchr(at + 1, ' ')) {
+        struct head found = {0};
+        size_t dash = word_of(at + 1, (const char *const[]){"— ", "– ", NULL});
+        const char *end = time_end(at + 1 + dash, &found);
+        if (!end || *end)
+            continue;
+        bool plain = head_may_be_name(line, at) && (found.half_day || at[1] == '[') &&
+                     strncmp(at + 1, "at ", 3) != 0;
+        if (first_of(line, everyone))
+            *head = addressed(found, line, at, end);
+        else if (dash || (size_t)(at - line) == known || plain)
+            *head = named(found, line, at, end);
+        return head->kind != HEAD_NONE;
+    }
+    return false;
+}
+
+struct head head_read(const char *line, const char *const *names, uint32_t name_count)
+{
+    struct head head = {.text = line};
+    const char *close = *line == '[' ? strstr(line, "] [") : NULL, *at;
+    if (close && (at = time_end(close + 2, &head)) != NULL)
+        return named(head, line + 1, close, at);
+    if ((at = time_end(line, &head)) != NULL)
+        return time_first(head, line, at);
+    if (is_date_line(line) || first_of(line, notices))
+        return (struct head){.kind = HEAD_NOTICE, .text = ""};
+    size_t known = known_bytes(line, names, name_count);
+    if (time_last(line, known, &head))
+        return head;
+    const char *colon = strchr(line, ':');
+    if (colon && word_of(line, froms) && first_of(line, tos))
+        return addressed(head, line, colon, colon + 1);
+    if (known)
+        return named(head, line, line + known, line + known + strspn(line + known, " :"));
+    bool is_letter_name = colon == line + 1 && *line >= 'A' && *line <= 'D';
+    if (colon && colon[1] == ' ' && (is_letter_name || head_may_be_name(line, colon)))
+        return named(head, line, colon, colon + 1);
+    return head;
+}

@@ -1,0 +1,257 @@
+/* The folders in which lessons, incidents and worlds are, and what is in them. */
+#include "lab/base/paths/content_paths.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/base/files/alloc.h"
+#include "lab/base/files/built_in.h"
+#include "lab/base/files/file_system.h"
+#include "lab/base/files/program.h"
+
+#define LEVELS  4 /* a test's program is that deep in the build folder */
+#define FOLDERS 4 /* of a shelf: the program's own, and three of the user's */
+#define SUFFIX  ".lab"
+
+const char *const shelf_folders[SHELVES] = {"lessons", "on-call", "worlds", "briefs",
+                                            "experiments"};
+static const char *const variables[SHELVES] = {"OUTAGE_LESSONS", "OUTAGE_ONCALL", "OUTAGE_WORLDS",
+                                               "OUTAGE_BRIEFS", "OUTAGE_EXPERIMENTS"};
+
+bool shelf_has_files(enum shelf shelf)
+{
+    return shelf == SHELF_WORLDS || shelf == SHELF_EXPERIMENTS;
+}
+
+static bool is_folder(const char *path)
+{
+    return file_type_of(path) == FILE_TYPE_FOLDER;
+}
+
+/* --- folders ---------------------------------------------------------------------------------- */
+
+/* DATA/lessons, without links, so that messages name the checkout. */
+static bool home_in(const char *data, enum shelf shelf, char path[PLACE_BYTES])
+{
+    char folder[PLACE_BYTES + 64];
+    snprintf(folder, sizeof folder, "%s/%s", data, shelf_folders[shelf]);
+    return is_folder(folder) && file_real_path(folder, path);
+}
+
+bool places_home(enum shelf shelf, char path[PLACE_BYTES])
+{
+    char program[PLACE_BYTES], data[PLACE_BYTES + 16];
+    const char *told = getenv("OUTAGE_DATA");
+    if (shelf == SHELF_EXPERIMENTS) /* The built-in ones belong to the lessons that use them. */
+        return places_home(SHELF_LESSONS, data) && home_in(data, shelf, path);
+    if (told && home_in(told, shelf, path))
+        return true;
+    program_path(program, sizeof program);
+    for (unsigned i = 0; i < LEVELS; i++) {
+        char *slash = strrchr(program, '/');
+        if (!slash)
+            break;
+        *slash = 0;
+        snprintf(data, sizeof data, "%s/share/outage", program);
+        if (home_in(data, shelf, path))
+            return true;
+    }
+    return home_in(BUILT_IN_ROOT, shelf, path);
+}
+
+bool places_user_data(char path[PLACE_BYTES])
+{
+    const char *data = getenv("XDG_DATA_HOME"), *home = getenv("HOME");
+    if (data && data[0] == '/') /* the specification: a relative one is ignored */
+        snprintf(path, PLACE_BYTES, "%s/outage", data);
+    else if (home && home[0] == '/')
+        snprintf(path, PLACE_BYTES, "%s/.local/share/outage", home);
+    else
+        return false;
+    return true;
+}
+
+struct folders {
+    char path[FOLDERS][PLACE_BYTES]; /* the program's own first; "" it has none */
+    char real[FOLDERS][PLACE_BYTES];
+    unsigned count;
+};
+
+static void folder_add(struct folders *folders, const char *path)
+{
+    char *real = folders->real[folders->count];
+    if (!path || !is_folder(path) || !realpath(path, real))
+        return;
+    for (unsigned i = 0; i < folders->count; i++)
+        if (strcmp(folders->real[i], real) == 0)
+            return;
+    snprintf(folders->path[folders->count++], PLACE_BYTES, "%s", path);
+}
+
+static void folders_of(enum shelf shelf, struct folders *folders)
+{
+    char data[PLACE_BYTES], path[PLACE_BYTES + 16];
+    folders->count = 1;
+    if (!places_home(shelf, folders->path[0]))
+        folders->path[0][0] = 0;
+    memcpy(folders->real[0], folders->path[0], PLACE_BYTES);
+    folder_add(folders, getenv(variables[shelf]));
+    folder_add(folders, shelf_folders[shelf]);
+    if (places_user_data(data)) {
+        snprintf(path, sizeof path, "%s/%s", data, shelf_folders[shelf]);
+        folder_add(folders, path);
+    }
+}
+
+/* --- what is in them -------------------------------------------------------------------------- */
+
+const char *places_new_name(const char *name)
+{
+    return strcmp(name, "retry-storm.lab") == 0 ? "overload.lab" : NULL;
+}
+
+static bool belongs_to(enum shelf shelf, const char *name)
+{
+    size_t length = strlen(name), suffix = sizeof SUFFIX - 1;
+    if (shelf_has_files(shelf))
+        return name[0] != '.' && length > suffix && strcmp(name + length - suffix, SUFFIX) == 0;
+    if (shelf == SHELF_BRIEFS)
+        return name[0] != '.' && strcmp(name, "skeleton") != 0;
+    return name[0] >= '0' && name[0] <= '9' && strchr(name, '-');
+}
+
+static int compare_numbers(const void *a, const void *b)
+{
+    const char *first = *(char *const *)a, *second = *(char *const *)b;
+    long x = strtol(first, NULL, 10), y = strtol(second, NULL, 10);
+    return x < y ? -1 : x > y ? 1 : strcmp(first, second);
+}
+
+struct content *places_in(const char *folder, enum shelf shelf, uint32_t *count)
+{
+    uint32_t found;
+    char **names = folder_names(folder, &found);
+    struct content *places = calloc(found + 1, sizeof *places);
+    if (found > 0)
+        qsort(names, found, sizeof(char *), compare_numbers);
+    *count = 0;
+    for (uint32_t i = 0; places && i < found; i++) {
+        char path[PLACE_BYTES];
+        snprintf(path, sizeof path, "%s/%s", folder, names[i]);
+        if (belongs_to(shelf, names[i]) && is_folder(path) != shelf_has_files(shelf) &&
+            (places[*count].path = strdup(path)))
+            ++*count;
+    }
+    folder_names_free(names, found);
+    return places;
+}
+
+void places_free(struct content *places, uint32_t count)
+{
+    for (uint32_t i = 0; places && i < count; i++)
+        free(places[i].path);
+    free(places);
+}
+
+static bool same_bytes(const char *a, const char *b)
+{
+    char x[8192], y[8192];
+    size_t bytes = 1;
+    FILE *one = file_open_read(a), *other = file_open_read(b);
+    bool same = one && other;
+    while (same && bytes) {
+        bytes = fread(x, 1, sizeof x, one);
+        same = fread(y, 1, sizeof y, other) == bytes && memcmp(x, y, bytes) == 0;
+    }
+    if (one)
+        fclose(one);
+    if (other)
+        fclose(other);
+    return same;
+}
+
+/* A copy of the program's own, as in a clone beside the installed program, is no other place. */
+static bool is_copy(const char *path, const char *home, enum shelf shelf)
+{
+    static const char *const files[] = {"/world.lab", "/en.md", "/ko.md"};
+    char a[PLACE_BYTES + 16], b[2 * PLACE_BYTES];
+    const char *name = strrchr(path, '/');
+    for (unsigned i = 0; i < (shelf_has_files(shelf) ? 1 : 3); i++) {
+        const char *file = shelf_has_files(shelf) ? "" : files[i];
+        snprintf(a, sizeof a, "%s%s", path, file);
+        snprintf(b, sizeof b, "%s%s%s", home, name, file);
+        if (!same_bytes(a, b))
+            return false;
+    }
+    return true;
+}
+
+/* Any folder may be called `lessons`: there a lesson is what has a world. */
+static bool is_place(const char *path, enum shelf shelf)
+{
+    char world[PLACE_BYTES + 16];
+    snprintf(world, sizeof world, "%s/world.lab", path);
+    return shelf_has_files(shelf) || file_type_of(world) != FILE_TYPE_MISSING;
+}
+
+static bool is_taken(const struct content *places, uint32_t count, uint32_t number)
+{
+    for (uint32_t i = 0; i < count; i++)
+        if (places[i].number == number)
+            return true;
+    return false;
+}
+
+/* Each place gets the number of its folder. The user's places choose first, so that a new built-in
+ * lesson never takes their number. The others get free numbers after the built-in ones. */
+static void assign_numbers(struct content *places, uint32_t count)
+{
+    uint32_t next = 1;
+    for (int own = 1; own >= 0; own--)
+        for (uint32_t i = 0; i < count; i++) {
+            uint32_t number = (uint32_t)strtoul(strrchr(places[i].path, '/') + 1, NULL, 10);
+            if (places[i].own == own && !is_taken(places, count, number))
+                places[i].number = number;
+            if (!places[i].own && number >= next)
+                next = number + 1;
+        }
+    for (uint32_t i = 0; i < count; i++) {
+        while (is_taken(places, count, next))
+            next++;
+        if (places[i].number == 0)
+            places[i].number = next;
+    }
+}
+
+struct content *places_list(enum shelf shelf, uint32_t *count)
+{
+    struct folders *folders = xmalloc(sizeof *folders);
+    struct content *all = NULL;
+    *count = 0;
+    folders_of(shelf, folders);
+    for (unsigned i = 0; i < folders->count; i++) {
+        uint32_t found = 0;
+        struct content *some = places_in(folders->path[i], shelf, &found);
+        struct content *more = realloc(all, (*count + found + 1) * sizeof *all);
+        if (!more || !some)
+            abort();
+        all = more;
+        for (uint32_t k = 0; k < found; k++) {
+            if (((i > 0 || shelf == SHELF_BRIEFS) && !is_place(some[k].path, shelf)) ||
+                (i > 0 && is_copy(some[k].path, folders->path[0], shelf)) ||
+                (i == 0 && shelf == SHELF_WORLDS &&
+                 places_new_name(strrchr(some[k].path, '/') + 1))) {
+                free(some[k].path);
+                continue;
+            }
+            some[k].own = i > 0;
+            all[(*count)++] = some[k];
+        }
+        free(some);
+    }
+    if (shelf == SHELF_LESSONS || shelf == SHELF_ON_CALL)
+        assign_numbers(all, *count);
+    free(folders);
+    return all;
+}

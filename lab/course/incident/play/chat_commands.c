@@ -1,0 +1,229 @@
+/* Lines of the call's chat: what each one is, and how they run one after the other. */
+#include "lab/course/incident/play/on_call_state.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "lab/base/files/alloc.h"
+#include "lab/base/paste/chat.h"
+#include "lab/session/shell.h"
+
+#define HEARD_MOST 256
+
+/* --- what a line is --------------------------------------------------------------------------- */
+
+static bool begins_among(const char *text, const char *list)
+{
+    char word[40];
+    size_t bytes = strcspn(text, " ");
+    while (text_list_next(&list, word, sizeof word))
+        if (strlen(word) == bytes && strncmp(text, word, bytes) == 0)
+            return true;
+    return false;
+}
+
+/* "1", "2번", "3!"; -1: it is none. */
+static int graph_named(const char *text)
+{
+    int choice = chat_choice(text, ONCALL_GRAPHS);
+    if (text[0] >= '0' && text[0] <= '0' + ONCALL_GRAPHS && !text[1])
+        return text[0] - '0';
+    return choice >= 0 && strpbrk(text, "1234") ? choice + 1 : -1;
+}
+
+static bool names_a_part(const struct oncall *oncall, const char *text)
+{
+    static const char letters[] = "abcdefghijklmnopqrstuvwxyz0123456789-_";
+    char name[NAME_BYTES];
+    while (*text) {
+        size_t bytes = strspn(text, letters);
+        snprintf(name, sizeof name, "%.*s", (int)bytes, text);
+        if (bytes && component_find(call_world(oncall), name))
+            return true;
+        text += bytes ? bytes : 1;
+    }
+    return false;
+}
+
+/* "restart api-1?" asks the others, and so does a command with Korean behind it. */
+static bool is_spoken(const char *text)
+{
+    bool quoted = false;
+    for (const char *c = text; *c; c++) {
+        quoted = quoted != (*c == '"' || *c == '\'');
+        if (!quoted && ((unsigned char)*c >= 0x80 || (*c == '?' && !c[1])))
+            return true;
+    }
+    return false;
+}
+
+/* "wait" and "wait 2m" are words of the call; "wait what" and "over here" are not. */
+static bool is_call_word(const char *text)
+{
+    const char *last = strrchr(text, ' ');
+    if (!typing_is_word(text))
+        return false;
+    return !last || strcmp(text, "자러 가기") == 0 ||
+           (last == strchr(text, ' ') &&
+            ((last[1] >= '0' && last[1] <= '9') || begins_among(text, "help")));
+}
+
+/* Some programs are English words, too: "free memory is fine" has no option, path or part. */
+static bool is_for_shell(const struct oncall *oncall, const char *text)
+{
+    char name[NAME_BYTES];
+    size_t bytes = strcspn(text, " ;|");
+    snprintf(name, sizeof name, "%.*s", (int)bytes, text);
+    if (shell_leaves(session_shell(oncall->session), text) ||
+        (oncall_host(oncall)[0] && begins_among(name, "cd pwd whoami hostname uname")))
+        return true;
+    if (strcmp(name, "watch") == 0 || strcmp(name, "for") == 0)
+        return strncmp(text, "watch -", 7) == 0 || strstr(text, "; do ");
+    if (strcmp(name, "find") == 0 || strcmp(name, "sleep") == 0)
+        return text[bytes] && text[bytes + 1] && strchr("/.0123456789", text[bytes + 1]);
+    if (!shell_has_program(name))
+        return false;
+    if (begins_among(name, "service kill"))
+        return strstr(text, " -") || begins_among(strrchr(text, ' ') ? strrchr(text, ' ') + 1 : "",
+                                                  "status start stop restart");
+    if (!begins_among(name, "top free cat ip w"))
+        return true;
+    return !text[bytes] || strpbrk(text, "/|;") || strstr(text, " -") || strstr(text, ".log") ||
+           (name[0] == 'i' && begins_among(text + bytes + 1, "a addr link"));
+}
+
+/* Many commands are English words, too: "start with the balancer" names nothing behind its verb. */
+static bool is_command(const struct oncall *oncall, const char *text)
+{
+    char words[LINE_MAX_BYTES];
+    struct command command;
+    struct error error;
+    enum act act;
+    if (is_call_word(text))
+        return true;
+    if (is_spoken(text))
+        return false;
+    if (is_for_shell(oncall, text))
+        return true;
+    size_t verb = strcspn(text, " ");
+    const char *object = text + verb + strspn(text + verb, " ");
+    snprintf(words, sizeof words, "%.*s", (int)verb, text);
+    if (!language_split(&command, words, 0, &error) || !rules_read(oncall, &command, &act, &error))
+        return false;
+    snprintf(words, sizeof words, "%.*s", (int)strcspn(object, " "), object);
+    return names_a_part(oncall, words) || strpbrk(words, "0123456789-=(") ||
+           (begins_among(text, "add cluster") && names_a_part(oncall, object));
+}
+
+enum oncall_line oncall_line_is(const struct oncall *oncall, const char *who, const char *text)
+{
+    if (text[0] == '#')
+        return text[1 + strspn(text + 1, " ")] ? ONCALL_LINE_NOTE : ONCALL_LINE_TALK;
+    if (graph_named(text) >= 0)
+        return ONCALL_LINE_BET;
+    if (!who[0] || is_command(oncall, text))
+        return ONCALL_LINE_COMMAND;
+    return chat_is_small_talk(text) ? ONCALL_LINE_TALK : ONCALL_LINE_NOTE;
+}
+
+/* --- one after the other ---------------------------------------------------------------------- */
+
+bool oncall_hear(struct oncall *oncall, const char *who, const char *text)
+{
+    if (oncall->heard_count == HEARD_MOST)
+        return false;
+    if (!oncall->heard)
+        oncall->heard = xcalloc(HEARD_MOST, sizeof *oncall->heard);
+    struct heard_line *line = &oncall->heard[oncall->heard_count++];
+    snprintf(line->who, sizeof line->who, "%s", who);
+    snprintf(line->text, sizeof line->text, "%s", text);
+    line->kind = oncall_line_is(oncall, who, text);
+    oncall_group_join(&oncall->group, who);
+    return true;
+}
+
+static struct heard_line line_take(struct oncall *oncall, uint32_t i)
+{
+    const struct heard_line line = oncall->heard[i];
+    memmove(&oncall->heard[i], &oncall->heard[i + 1], (--oncall->heard_count - i) * sizeof line);
+    return line;
+}
+
+/* The next run of numbers belongs to the change that waits, also behind lines that wait for it.
+ * Numbers behind a further command are kept for a later change. */
+static void bets_gather(struct oncall *oncall)
+{
+    bool found = false, later = false;
+    for (uint32_t i = 0; i < oncall->heard_count;) {
+        struct heard_line *next = &oncall->heard[i];
+        later = later || (found && next->kind == ONCALL_LINE_COMMAND);
+        if (later)
+            next->not_for = oncall->held_said + 1;
+        if (next->kind != ONCALL_LINE_BET || next->not_for == oncall->held_said + 1) {
+            i++;
+            continue;
+        }
+        const struct heard_line line = line_take(oncall, i);
+        bet_place(oncall, line.who, (uint32_t)graph_named(line.text));
+        found = true;
+    }
+}
+
+static void command_run(struct oncall *oncall, const char *text)
+{
+    oncall->asks = ONCALL_ASKS_COMMAND;
+    if (!typing_is_word(text) || begins_among(text, "help page hint 도움말 호출 힌트")) {
+        oncall_type(oncall, text);
+        return;
+    }
+    session_shell(oncall->session)->rest[0] = 0;
+    snprintf(oncall->held_word, sizeof oncall->held_word, "%s", text); /* it moves time on */
+    call_say(oncall, ONCALL_TYPED, text);
+    bet_hold(oncall, 0);
+}
+
+static void line_run(struct oncall *oncall, const struct heard_line *line)
+{
+    const char *note = line->text + strspn(line->text, "# ");
+    snprintf(oncall->speaker, sizeof oncall->speaker, "%s", line->who);
+    oncall->pasted = true;
+    if (line->kind == ONCALL_LINE_COMMAND) {
+        command_run(oncall, line->text);
+    } else if (line->kind == ONCALL_LINE_BET) {
+        call_printf(oncall, ONCALL_TOLD,
+                    CALL_TR(oncall, "Ignored the prediction %s, because no change is pending.",
+                            "대기 중인 변경이 없어 예측(%s)을 무시했습니다."),
+                    line->text);
+    } else if (line->kind == ONCALL_LINE_NOTE && oncall->asks > ONCALL_ASKS_BET) {
+        oncall_type(oncall, note);
+    } else if (line->kind == ONCALL_LINE_NOTE) {
+        call_say(oncall, ONCALL_NOTE, note);
+    }
+    oncall->speaker[0] = 0;
+    oncall->pasted = false;
+}
+
+void oncall_heard_go_on(struct oncall *oncall)
+{
+    while (oncall->stage == ONCALL_WORKING || oncall->stage == ONCALL_PAUSED) {
+        if (oncall->asks == ONCALL_ASKS_BET)
+            bets_gather(oncall);
+        bool waits =
+            oncall->stage == ONCALL_PAUSED || oncall->asks == ONCALL_ASKS_BET; /* notes do not */
+        if (!oncall->heard_count || oncall->hand.busy ||
+            (waits && oncall->heard[0].kind != ONCALL_LINE_NOTE))
+            return;
+        const struct heard_line line = line_take(oncall, 0);
+        line_run(oncall, &line);
+    }
+}
+
+uint32_t oncall_heard_waiting(const struct oncall *oncall)
+{
+    return oncall->heard_count;
+}
+
+void oncall_heard_drop(struct oncall *oncall)
+{
+    oncall->heard_count = 0;
+}

@@ -1,0 +1,349 @@
+/* Looks: each costs time, and what does not answer costs its time-out. */
+#include "lab/course/incident/play/on_call_state.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/base/files/alloc.h"
+#include "lab/output/report/report.h"
+#include "lab/session/query.h"
+#include "lab/session/shell.h"
+#include "sim/engine/need.h"
+#include "sim/engine/text_table.h"
+#include "sim/reachability.h"
+#include "sim/route/process_routes.h"
+#include "sim/engine/ascii.h"
+
+#define TELL_NS     (3 * SECOND_NS)
+#define PRINT_NS    (2 * SECOND_NS)
+#define SHOW_NS     (5 * SECOND_NS)
+#define GIVES_UP_NS (30 * SECOND_NS) /* who asks a process that never answers */
+#define LOG_LINES   30
+#define ANSWER_ROOM 262144
+
+/* --- print: the last scrape ------------------------------------------------------------------- */
+
+/* Nobody scrapes an alert: the monitor has its figures itself. */
+static bool alert_read(struct world *world, const char *name, struct value *value)
+{
+    struct metric_ref metric;
+    struct error error;
+    return world_metric(world, name, &metric, &error) &&
+           component_at(world, metric.component)->kind == KIND_ALERT &&
+           world_read(world, metric, value);
+}
+
+static void append_metric(struct oncall *oncall, struct text_table *table, const char *name)
+{
+    struct value value;
+    uint64_t at_ns;
+    text_add(text_table_cell(table), name);
+    struct text *cell = text_table_cell(table);
+    if (alert_read(call_world(oncall), name, &value)) {
+        value_add_screen(cell, &value);
+    } else if (monitor_scraped(call_world(oncall), name, &value, &at_ns)) {
+        value_add_screen(cell, &value);
+        text_printf(cell, CALL_TR(oncall, " (%u s ago)", " (%u초 전)"),
+                    (unsigned)((oncall_now(oncall) - at_ns) / SECOND_NS));
+    } else {
+        text_add(cell, CALL_TR(oncall, "no data", "데이터 없음"));
+    }
+    text_table_end_row(table);
+}
+
+/* Is it a metric, and one that a monitor can know? */
+static bool may_print(struct oncall *oncall, const char *name)
+{
+    struct metric_ref metric;
+    struct error error;
+    if (component_find(call_world(oncall), name))
+        return true;
+    if (rules_secret_metric(name)) {
+        call_say_unavailable(oncall, name);
+        return false;
+    }
+    if (!world_metric(call_world(oncall), name, &metric, &error)) {
+        call_say_error(oncall, ONCALL_REFUSED, &error);
+        return false;
+    }
+    if (metric.form == METRIC_NOW)
+        return true;
+    call_say_unavailable(oncall, name);
+    return false;
+}
+
+/* However an expression spells them: NAME.METRIC, *.METRIC, METRIC{name="NAME"}. */
+static bool may_query(struct oncall *oncall, const struct query_words *query)
+{
+    static const char letters[] =
+        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_-0123456789";
+    struct error error;
+    for (const char *at = query->words; *at && !query->alert; at++) {
+        char metric[NAME_BYTES];
+        size_t bytes = strspn(at, letters);
+        snprintf(metric, sizeof metric, ".%.*s", (int)bytes, at);
+        for (char *c = metric; (c = strchr(c, '-')) != NULL;)
+            *c = '_';
+        for (char *c = metric; *c; c++)
+            *c = ascii_lower(*c);
+        if (at[bytes] != '.' && rules_secret_metric(metric)) {
+            call_say_unavailable(oncall, metric + 1);
+            return false;
+        }
+    }
+    if (monitor_query_check(call_world(oncall), query, &error))
+        return true;
+    call_say_error(oncall, ONCALL_REFUSED, &error);
+    return false;
+}
+
+static bool may_print_all(struct oncall *oncall, const struct command *command)
+{
+    struct query_words query;
+    struct error error;
+    if (!need_count(command, 2, COMMAND_WORDS, "print NAME.METRIC | ALERT | EXPRESSION", &error)) {
+        call_say_error(oncall, ONCALL_REFUSED, &error);
+        return false;
+    }
+    if (monitor_query_read(call_world(oncall), command, &query))
+        return may_query(oncall, &query);
+    for (unsigned i = 1; i < command->count; i++)
+        if (!may_print(oncall, command_word(command, i)))
+            return false;
+    return true;
+}
+
+/* A component's name stands for every metric that the monitor has scraped from it. */
+static void append_component(struct oncall *oncall, struct text_table *table, uint32_t id)
+{
+    struct world *world = call_world(oncall);
+    const char *owner = component_at(world, id)->name;
+    bool has_any = false;
+    for (unsigned i = 0; i < component_metric_count(world, id); i++) {
+        char name[2 * NAME_BYTES];
+        text_printf(&TEXT(name), "%s.%s", owner, component_metric_name(world, id, i));
+        if (rules_secret_metric(name) ||
+            !monitor_scraped(world, name, &(struct value){0}, &(uint64_t){0}))
+            continue;
+        append_metric(oncall, table, name);
+        has_any = true;
+    }
+    if (!has_any)
+        append_metric(oncall, table, owner);
+}
+
+static void print_answer(struct oncall *oncall, const struct command *command, struct text *text)
+{
+    struct query_words query;
+    if (monitor_query_read(call_world(oncall), command, &query)) {
+        if (may_query(oncall, &query))
+            monitor_query_add(text, call_world(oncall), &query, oncall->options.language);
+        return;
+    }
+    struct text_table table = text_table_begin(text, oncall->options.language);
+    TEXT_TABLE_COLUMNS(&table, {.width = 31});
+    for (unsigned i = 1; i < command->count; i++) {
+        uint32_t id = component_find(call_world(oncall), command_word(command, i));
+        if (id)
+            append_component(oncall, &table, id);
+        else
+            append_metric(oncall, &table, command_word(command, i));
+    }
+    text_table_end(&table);
+}
+
+/* --- show: the configuration file and the log ------------------------------------------------- */
+
+static bool is_default(const struct parameter *row, uint64_t value, const char *words)
+{
+    struct error error;
+    uint64_t initial;
+    if (strcmp(words, row->initial) == 0)
+        return true;
+    return row->unit != UNIT_TEXT &&
+           value_parse(row->initial, row->unit, row->named, &initial, &error) && initial == value;
+}
+
+static void file_add(struct text_table *table, const struct world *world, uint32_t id)
+{
+    const struct component *part = component_at(world, id);
+    const struct kind *kind = component_kind(world, id);
+    const uint64_t *values = arena_at(&world->region, part->file ? part->file : part->running);
+    for (unsigned i = 0; i < kind->parameter_count; i++) {
+        char words[COMMAND_BYTES];
+        parameter_add(&TEXT_CLEARED(words), world, &kind->parameters[i], values[i]);
+        if (is_default(&kind->parameters[i], values[i], words))
+            continue; /* nobody writes those down */
+        text_add(text_table_cell(table), kind->parameters[i].name);
+        text_add(text_table_cell(table), words);
+        text_table_end_row(table);
+    }
+}
+
+/* A route shows its code, and a process names the routes that it runs. */
+static void append_code(struct oncall *oncall, struct text *text, uint32_t id)
+{
+    const struct world *world = call_world(oncall);
+    unsigned kind = component_at(world, id)->kind;
+    uint32_t routes[ROUTES_MAX];
+    uint32_t count =
+        kind == KIND_SERVER || kind == KIND_WORKER ? routes_served(world, id, routes) : 0;
+    if (kind == KIND_ROUTE)
+        route_listing_add(text, world, id, oncall->options.language);
+    text_add(text, count ? CALL_TR(oncall, " routes\n", " 라우트\n") : "");
+    for (uint32_t i = 0; i < count; i++)
+        text_printf(text, "  show %s\n", component_at(world, routes[i])->name);
+}
+
+static void show_answer(struct oncall *oncall, const struct command *command, struct text *text)
+{
+    const struct world *world = call_world(oncall);
+    uint32_t id = component_find(world, command_word(command, 1));
+    struct error error;
+    if (!id) {
+        if (need_count(command, 2, 3, "show NAME [log]", &error))
+            need_component(call_world(oncall), command, 1, &error);
+        call_say_error(oncall, ONCALL_REFUSED, &error);
+        return;
+    }
+    if (text_same_key(command_word(command, 2), "log")) {
+        component_log_add(world, id, text, COMPONENT_LOG_LINES);
+        text_add(text, text->used ? "" : "-- No entries --\n");
+        return;
+    }
+    const struct component *part = component_at(world, id);
+    struct text_table table = text_table_begin(text, oncall->options.language);
+    TEXT_TABLE_COLUMNS(&table, {.gap = 2, .width = 29}, {.gap = 1});
+    text_printf(text, "%s  %s", part->name, component_kind(world, id)->name);
+    if (part->machine && part->machine != id)
+        text_printf(text, "  on %s", component_at(world, part->machine)->name);
+    text_add_char(text, '\n');
+    if (world_reach(world, id).end == REACH_REFUSED)
+        text_add(text, CALL_TR(oncall, " The process is not running.\n",
+                               " 프로세스가 실행 중이 아닙니다.\n"));
+    size_t before = text->used;
+    text_printf(text, "%s\n", CALL_TR(oncall, " configuration file", " 설정 파일"));
+    size_t file = text->used;
+    file_add(&table, world, id);
+    if (text->used == file)
+        text->at[text->used = before] = 0;
+    append_code(oncall, text, id);
+    before = text->used;
+    text_printf(text, "%s\n", CALL_TR(oncall, " log", " 로그"));
+    size_t log = text->used;
+    component_log_add(world, id, text, LOG_LINES);
+    if (text->used == log)
+        text->at[text->used = before] = 0;
+    text_table_end(&table);
+}
+
+/* --- tell ------------------------------------------------------------------------------------- */
+
+static void tell_answer(struct oncall *oncall, const struct command *command, struct text *text)
+{
+    struct error error;
+    oncall->capture = text;
+    if (!session_command(oncall->session, command, &error))
+        call_say_error(oncall, ONCALL_REFUSED, &error);
+    oncall->capture = NULL;
+}
+
+/* --- their time ------------------------------------------------------------------------------- */
+
+/* Whom this command has to reach: the part itself, or who logs in on its machine. */
+static uint32_t reaches(const struct oncall *oncall, const struct command *command, enum act act)
+{
+    static const char *const outside[] = {"isolate", "heal", "power-on",
+                                          "machine", "add",  "silence"};
+    const struct world *world = call_world(oncall);
+    struct query_words query;
+    uint32_t id = rules_part(world, command);
+    if (act == ACT_PRINT && monitor_query_read(world, command, &query))
+        return component_next(world, 0, KIND_MONITOR);
+    if (!id || act == ACT_PRINT)
+        return 0;
+    for (size_t i = 0; i < sizeof outside / sizeof *outside; i++)
+        if (strcmp(command_word(command, 0), outside[i]) == 0)
+            return 0; /* nobody has to log in there */
+    return act == ACT_TELL ? id : component_at(world, id)->machine;
+}
+
+bool inquiry_unreached(const struct oncall *oncall, const struct command *command, enum act act,
+                       struct reach *reach)
+{
+    uint32_t id = reaches(oncall, command, act);
+    if (!id)
+        return false;
+    *reach = world_reach(call_world(oncall), id);
+    return reach->end != REACH_ANSWERS;
+}
+
+void inquiry_begin(struct oncall *oncall, const struct command *command, enum act act)
+{
+    struct reach reach;
+    uint64_t takes_ns = act == ACT_TELL ? TELL_NS : act == ACT_PRINT ? PRINT_NS : SHOW_NS;
+    if (act == ACT_PRINT && !may_print_all(oncall, command))
+        return;
+    if (inquiry_unreached(oncall, command, act, &reach))
+        takes_ns = reach.waits_ns == TIME_NEVER ? GIVES_UP_NS : reach.waits_ns + SECOND_NS;
+    oncall->hand =
+        (struct hand){.busy = true, .act = act, .until_ns = oncall_now(oncall) + takes_ns};
+    oncall->hand.command = *command;
+}
+
+void inquiry_wait(struct oncall *oncall, uint64_t waits_ns)
+{
+    oncall->hand = (struct hand){
+        .busy = true, .act = ACT_CLOSED, .until_ns = oncall_now(oncall) + waits_ns + SECOND_NS};
+}
+
+/* The client program says why nobody answers, or says nothing. */
+static bool is_unanswered(struct oncall *oncall, const struct hand *hand, struct text *text)
+{
+    struct reach reach;
+    if (!inquiry_unreached(oncall, &hand->command, hand->act, &reach))
+        return false;
+    if (reach.end == REACH_SILENT)
+        text_add(text, CALL_TR(oncall, "(no response; interrupted with Ctrl-C)",
+                               "(응답이 없어 Ctrl-C로 중단했습니다)"));
+    reach_add(text, call_world(oncall), reaches(oncall, &hand->command, hand->act), reach.end);
+    return true;
+}
+
+void inquiry_end(struct oncall *oncall)
+{
+    const struct hand hand = oncall->hand;
+    struct text text = {xmalloc(ANSWER_ROOM), ANSWER_ROOM, 0, false};
+    text_clear(&text);
+    oncall->hand.busy = false;
+    struct shell *shell = session_shell(oncall->session);
+    bool unanswered = hand.act == ACT_CLOSED || is_unanswered(oncall, &hand, &text);
+    if (hand.act == ACT_CLOSED)
+        text_add(&text, shell->said);
+    else if (unanswered)
+        bet_void(oncall); /* what nobody got changed nothing */
+    else if (hand.act == ACT_TELL)
+        tell_answer(oncall, &hand.command, &text);
+    else if (hand.act == ACT_PRINT)
+        print_answer(oncall, &hand.command, &text);
+    else if (hand.act == ACT_SHOW)
+        show_answer(oncall, &hand.command, &text);
+    else
+        change_now(oncall, &hand.command);
+    if (!unanswered) {
+        shell_filter(shell, &text);
+        shell->failed = shell_has_failed(shell, &text);
+        shell_enter(shell, &text, oncall->options.language);
+    }
+    shell->failed = shell->failed || (unanswered && hand.act != ACT_CLOSED);
+    said_typed(oncall)->acts = said_typed(oncall)->changes;
+    if (text.used) {
+        call_say(oncall, ONCALL_ANSWER, text.at);
+        struct said *answer = &oncall->said[oncall->said_count - 1];
+        answer->subject = rules_part(call_world(oncall), &hand.command);
+        answer->unanswered = unanswered && hand.act != ACT_CLOSED;
+    }
+    free(text.at);
+    typing_go_on(oncall);
+}

@@ -1,0 +1,75 @@
+/*
+ * A machine that the player isolated may be let back, and only that: what the fault cut stays cut.
+ */
+#include "lab/course/incident/play/on_call_state.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "sim/net/way.h"
+
+static bool is_cut(const struct world *world, uint32_t from, uint32_t to)
+{
+    uint32_t way = way_find(world, from, to);
+    return way && way_at(world, way)->cut;
+}
+
+static void cut_add(struct isolation *isolation, const struct world *world, uint32_t from,
+                    uint32_t to)
+{
+    if (isolation->count == CUTS_MAX || !is_cut(world, from, to))
+        return;
+    isolation->ways[isolation->count][0] = from;
+    isolation->ways[isolation->count++][1] = to;
+}
+
+void isolation_begin(struct oncall *oncall, const char *machine)
+{
+    const struct world *world = call_world(oncall);
+    uint32_t id = component_find(world, machine);
+    if (isolation_is(oncall, machine) || oncall->isolation_count == ORDERS_MAX)
+        return;
+    struct isolation *isolation = &oncall->isolations[oncall->isolation_count++];
+    memset(isolation, 0, sizeof *isolation);
+    snprintf(isolation->machine, sizeof isolation->machine, "%s", machine);
+    for (uint32_t other = 0; (other = component_next(world, other, KIND_MACHINE)) != 0;) {
+        cut_add(isolation, world, id, other);
+        cut_add(isolation, world, other, id);
+    }
+}
+
+static int32_t isolation_find(const struct oncall *oncall, const char *machine)
+{
+    for (uint32_t i = 0; i < oncall->isolation_count; i++)
+        if (strcmp(oncall->isolations[i].machine, machine) == 0)
+            return (int32_t)i;
+    return -1;
+}
+
+bool isolation_is(const struct oncall *oncall, const char *machine)
+{
+    return isolation_find(oncall, machine) >= 0;
+}
+
+void isolation_end(struct oncall *oncall, const char *machine)
+{
+    struct world *world = call_world(oncall);
+    int32_t place = isolation_find(oncall, machine);
+    if (place < 0)
+        return;
+    const struct isolation isolation = oncall->isolations[place];
+    oncall->isolations[place] = oncall->isolations[--oncall->isolation_count];
+    for (uint32_t i = 0; i < isolation.count; i++) {
+        struct command cut;
+        struct error error;
+        command_of(&cut, "cut", component_at(world, isolation.ways[i][0])->name, "->",
+                   component_at(world, isolation.ways[i][1])->name, (const char *)NULL);
+        session_command(oncall->session, &cut, &error);
+    }
+}
+
+void isolation_forget(struct oncall *oncall)
+{
+    for (uint32_t i = 0; i < oncall->isolation_count; i++)
+        oncall->isolations[i].count = 0;
+}

@@ -1,0 +1,277 @@
+/* A call is opened and closed, and its clock moves. */
+#include "lab/course/incident/play/on_call_state.h"
+#include "lab/base/files/alloc.h"
+#include "sim/engine/minmax.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define STEP_NS       SECOND_NS        /* the alerts are looked at so often */
+#define QUIET_STEP_NS (60 * SECOND_NS) /* of a pass while nobody watches */
+#define WAITING_SPEED 60               /* times x1, for the eyes: graphs still move */
+#define ASLEEP_SPEED  240
+
+struct world *call_world(const struct oncall *oncall)
+{
+    return session_variant(oncall->session, 0)->world;
+}
+
+/* --- what the session tells ------------------------------------------------------------------- */
+
+static void take_text(void *user, int variant, const char *words)
+{
+    struct oncall *oncall = user;
+    (void)variant;
+    if (oncall->capture)
+        text_add(oncall->capture, words);
+}
+
+/* The file's own lines from its fault on; what is typed has no line. */
+static void take_act(void *user, uint64_t time_ns, const struct command *command)
+{
+    static const char *const plans[] = {"run", "at", "after", "every", "watch", NULL};
+    struct oncall *oncall = user;
+    const uint32_t room = sizeof oncall->happened / sizeof *oncall->happened;
+    if (command->line == 0 || command->line < oncall->incident->fault_line ||
+        oncall->incident->fault_line == 0 || oncall->happened_count == room)
+        return;
+    if (strcmp(command_word(command, 0), "set") == 0 && command->count == 2)
+        return; /* a step of a ramp, whose line stands there already */
+    for (const char *const *plan = plans; *plan; plan++)
+        if (strcmp(command_word(command, 0), *plan) == 0)
+            return;
+    if (strcmp(command_word(command, 0), "heal") == 0)
+        isolation_forget(oncall);
+    struct happened *happened = &oncall->happened[oncall->happened_count++];
+    struct text line = TEXT(happened->line);
+    happened->at_ns = time_ns;
+    text_clear(&line);
+    language_join(&line, command);
+}
+
+/* --- opening ---------------------------------------------------------------------------------- */
+
+static bool call_begin(struct oncall *oncall, struct error *error)
+{
+    const struct session_options options = {
+        .language = oncall->options.language,
+        .seed = oncall->options.seed,
+        .output = {.user = oncall, .text = take_text, .acted = take_act},
+        .file = oncall->incident->path};
+    const char *script = oncall->incident->script;
+    oncall->session = session_open(script, strlen(script), &options, error);
+    if (!oncall->session)
+        return false;
+    if (session_build(oncall->session) != SESSION_FAILED)
+        return true;
+    *error = *session_error(oncall->session);
+    return false;
+}
+
+void call_clear(struct oncall *oncall)
+{
+    ways_close(oncall);
+    session_close(oncall->session);
+    for (uint32_t i = 0; i < oncall->said_count; i++)
+        free(oncall->said[i].words);
+    free(oncall->said);
+    for (uint32_t i = 0; i < oncall->history_count; i++)
+        free(oncall->history[i]);
+    free(oncall->history);
+    free(oncall->moments);
+    free(oncall->tallies);
+    free(oncall->heard);
+}
+
+/* All that a run begins with; the incident, the options and the run before stay. */
+bool call_fresh(struct oncall *oncall, struct error *error)
+{
+    struct incident *incident = oncall->incident;
+    struct oncall_options options = oncall->options;
+    struct before before = oncall->before;
+    struct oncall_group group = oncall->group;
+    memset(oncall, 0, sizeof *oncall);
+    *oncall = (struct oncall){.incident = incident,
+                              .options = options,
+                              .before = before,
+                              .group = group,
+                              .script_end_ns = TIME_NEVER,
+                              .paged_ns = TIME_NEVER,
+                              .answered_ns = TIME_NEVER,
+                              .repaired_ns = TIME_NEVER,
+                              .recovered_ns = TIME_NEVER,
+                              .ended_ns = TIME_NEVER,
+                              .hint_ns = TIME_NEVER};
+    return call_begin(oncall, error);
+}
+
+struct oncall *oncall_open(struct incident *incident, const struct oncall_options *options,
+                           struct error *error)
+{
+    struct oncall *oncall = xcalloc(1, sizeof *oncall);
+    oncall->incident = incident;
+    oncall->options = *options;
+    oncall->before.bet = -1;
+    if (call_fresh(oncall, error))
+        return oncall;
+    oncall_close(oncall);
+    return NULL;
+}
+
+void oncall_close(struct oncall *oncall)
+{
+    if (!oncall)
+        return;
+    call_clear(oncall);
+    for (uint32_t i = 0; i < ONCALL_GRAPHS; i++)
+        free(oncall->before.points[i]);
+    incident_close(oncall->incident);
+    free(oncall);
+}
+
+void oncall_language(struct oncall *oncall, enum language language)
+{
+    oncall->options.language = language;
+    session_language(oncall->session, language);
+}
+
+enum oncall_stage oncall_stage(const struct oncall *oncall)
+{
+    return oncall->stage;
+}
+
+const struct error *oncall_trouble(const struct oncall *oncall)
+{
+    return &oncall->trouble;
+}
+
+const struct incident *oncall_incident(const struct oncall *oncall)
+{
+    return oncall->incident;
+}
+
+uint64_t oncall_now(const struct oncall *oncall)
+{
+    return session_now(oncall->session);
+}
+
+uint64_t oncall_paged(const struct oncall *oncall)
+{
+    return oncall->paged_ns;
+}
+
+/* --- the clock -------------------------------------------------------------------------------- */
+
+static bool moves(const struct oncall *oncall)
+{
+    return oncall->stage < ONCALL_PAUSED;
+}
+
+void call_news(struct oncall *oncall)
+{
+    oncall->news = true;
+}
+
+static uint64_t next_stop(const struct oncall *oncall, uint64_t until_ns)
+{
+    uint64_t stop_ns = min_u64(until_ns, oncall_now(oncall) + STEP_NS);
+    if (oncall->hand.busy)
+        stop_ns = min_u64(stop_ns, oncall->hand.until_ns);
+    if (oncall->stage == ONCALL_WAITING)
+        stop_ns = min_u64(stop_ns, oncall->wait_until_ns);
+    if (oncall->stage == ONCALL_ASLEEP)
+        stop_ns = min_u64(stop_ns, oncall->night_ns);
+    return min_u64(stop_ns, min_u64(change_next(oncall), typing_next(oncall)));
+}
+
+static void wait_look(struct oncall *oncall)
+{
+    bool waits = oncall->stage == ONCALL_WAITING;
+    if (waits && (oncall->news || oncall_now(oncall) >= oncall->wait_until_ns)) {
+        oncall->stage = ONCALL_WORKING;
+        if (!oncall->news)
+            call_say(oncall, ONCALL_TOLD,
+                     CALL_TR(oncall, "No alert changed while you waited.",
+                             "기다리는 동안 알림 상태에 변화가 없었습니다."));
+    }
+    if (oncall->stage == ONCALL_ASLEEP && oncall_now(oncall) >= oncall->night_ns)
+        call_end(oncall);
+}
+
+static void stop_look(struct oncall *oncall)
+{
+    uint64_t now_ns = oncall_now(oncall);
+    change_due(oncall);
+    if (oncall->hand.busy && now_ns >= oncall->hand.until_ns)
+        inquiry_end(oncall);
+    typing_due(oncall);
+    if (now_ns >= oncall->looked_ns + STEP_NS) {
+        oncall->looked_ns = now_ns;
+        alerts_look(oncall);
+        ways_tally(oncall);
+    }
+    wait_look(oncall);
+}
+
+/* Up to this time, or until the stage changes; false: the budget is used up. */
+static bool call_advance(struct oncall *oncall, uint64_t until_ns, uint64_t budget)
+{
+    enum oncall_stage stage = oncall->stage;
+    uint64_t events = session_events(oncall->session);
+    while (oncall->stage == stage && moves(oncall) && oncall_now(oncall) < until_ns) {
+        uint64_t used = session_events(oncall->session) - events;
+        if (budget && used >= budget)
+            return false;
+        bool there = session_advance(oncall->session, next_stop(oncall, until_ns),
+                                     budget ? budget - used : 0);
+        if (session_state(oncall->session) == SESSION_FAILED) {
+            oncall->trouble = *session_error(oncall->session);
+            oncall->stage = ONCALL_BROKEN;
+            return false;
+        }
+        if (there)
+            stop_look(oncall);
+    }
+    return true;
+}
+
+void oncall_pass(struct oncall *oncall, uint64_t elapsed_ns, uint64_t budget)
+{
+    uint64_t speed = oncall->stage == ONCALL_WAITING  ? WAITING_SPEED
+                     : oncall->stage == ONCALL_ASLEEP ? ASLEEP_SPEED
+                                                      : 1;
+    uint64_t by_ns = oncall->stage == ONCALL_QUIET ? QUIET_STEP_NS : elapsed_ns * speed;
+    if (moves(oncall))
+        call_advance(oncall, oncall_now(oncall) + by_ns, budget);
+}
+
+void oncall_settle(struct oncall *oncall)
+{
+    while (oncall->stage == ONCALL_QUIET || oncall->stage == ONCALL_WAITING ||
+           oncall->stage == ONCALL_ASLEEP || (oncall->stage == ONCALL_WORKING && oncall->hand.busy))
+        call_advance(oncall, oncall_now(oncall) + STEP_NS, 0);
+}
+
+/* --- pauses ----------------------------------------------------------------------------------- */
+
+bool oncall_pause(struct oncall *oncall, uint64_t wall_ms)
+{
+    if (oncall->stage != ONCALL_WORKING && oncall->stage != ONCALL_WAITING)
+        return false;
+    oncall->paused = oncall->stage;
+    oncall->stage = ONCALL_PAUSED;
+    if (oncall->pause_count < PAUSES_MAX)
+        oncall->pauses[oncall->pause_count] =
+            (struct pause_span){oncall_now(oncall), wall_ms, wall_ms};
+    oncall->pause_count++;
+    return true;
+}
+
+void oncall_resume(struct oncall *oncall, uint64_t wall_ms)
+{
+    if (oncall->stage != ONCALL_PAUSED)
+        return;
+    oncall->stage = oncall->paused;
+    if (oncall->pause_count <= PAUSES_MAX)
+        oncall->pauses[oncall->pause_count - 1].ended_ms = wall_ms;
+}

@@ -1,0 +1,419 @@
+/* The learner's own settings: finds where a script gives a setting, and writes the script with
+ * another value there. */
+#include "lab/course/lesson/learner_settings.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/base/errors.h"
+
+/* --- what is offered -------------------------------------------------------------------------- */
+
+static const struct question *number_asked(const struct lesson_text *text, uint32_t part)
+{
+    for (uint32_t i = 0; i < text->question_count; i++) {
+        const struct question *question = &text->questions[i];
+        if (question->part == part && question->form == QUESTION_NUMBER && question->answer[0])
+            return question;
+    }
+    return NULL;
+}
+
+struct own own_of(const struct lesson_text *text, uint32_t part)
+{
+    static const char counts[] = "counts=";
+    struct own own = {0};
+    struct text metric = TEXT(own.metric);
+    const struct lesson_part *explained = text->parts[STEP_EXPLAIN];
+    const char *name = text->parts[STEP_PREDICT][part].name;
+    bool all = text->part_count[STEP_EXPLAIN] == 1 && !explained[0].name[0]; /* of every act */
+    for (uint32_t i = 0; i < text->block_count[STEP_EXPLAIN]; i++) {
+        const struct block *block = &text->blocks[STEP_EXPLAIN][i];
+        if (block->kind == BLOCK_OWN && (all || strcmp(explained[block->part].name, name) == 0))
+            own.block = block;
+    }
+    const char *named = own.block ? strstr(own.block->words, counts) : NULL;
+    text_clear(&metric);
+    if (named) {
+        named += sizeof counts - 1;
+        text_add_bytes(&metric, named, strcspn(named, " "));
+    } else if (own.block && (own.question = number_asked(text, part))) {
+        text_add(&metric, own.question->answer);
+    }
+    return own;
+}
+
+/* --- one command of a script ------------------------------------------------------------------ */
+
+/* A line of the script that gives settings: the part that gets them, and their first word. */
+struct giving {
+    struct command command;
+    char owner[2 * NAME_BYTES];
+    unsigned first;
+};
+
+/* Behind `at 20s` and the like; a variant's own settings are what the lesson compares: none. */
+static bool begins_at(const struct command *command, unsigned *word)
+{
+    static const char *const before[] = {"at", "after", "every"};
+    for (*word = 0; *word < command->count;) {
+        const char *words = command_word(command, *word);
+        bool timed = false;
+        for (size_t i = 0; i < sizeof before / sizeof *before; i++)
+            timed = timed || strcmp(words, before[i]) == 0;
+        if (strcmp(words, "variant") == 0 || (*words && words[strlen(words) - 1] == ':'))
+            return false;
+        if (!timed)
+            return true;
+        *word += 2;
+    }
+    return false;
+}
+
+static void owner_take(struct giving *giving, const char *a, size_t bytes, const char *b)
+{
+    text_printf(&TEXT(giving->owner), "%.*s%s%s", (int)bytes, a, b ? "~" : "", b ? b : "");
+}
+
+/* network k=v | machine NAME k=v | add KIND NAME on M k=v | link A B k=v | set NAME k=v | set
+ * NAME.k=v */
+static bool giving_read(struct giving *giving, const char *line)
+{
+    struct error error;
+    unsigned at;
+    const struct command *command = &giving->command;
+    if (!language_split(&giving->command, line, 0, &error) || !begins_at(command, &at))
+        return false;
+    const char *verb = command_word(command, at), *name = command_word(command, at + 1);
+    const char *other = command_word(command, at + 2), *dot = strchr(name, '.');
+    giving->first = at + 2;
+    if (strcmp(verb, "network") == 0) {
+        owner_take(giving, verb, strlen(verb), NULL);
+        giving->first = at + 1;
+    } else if (strcmp(verb, "add") == 0) {
+        owner_take(giving, other, strlen(other), NULL);
+    } else if (strcmp(verb, "link") == 0) {
+        owner_take(giving, name, strlen(name), other);
+    } else if (strcmp(verb, "set") == 0 && dot && strchr(name, '=')) {
+        owner_take(giving, name, (size_t)(dot - name), NULL);
+        giving->first = at + 1;
+    } else if (strcmp(verb, "set") == 0 || strcmp(verb, "machine") == 0) {
+        owner_take(giving, name, strlen(name), NULL);
+    } else {
+        return false;
+    }
+    return true;
+}
+
+/* Its word that gives this setting; `value`: where the value begins in it. */
+static bool gives(const struct giving *giving, const char *owner, const char *key, size_t bytes,
+                  unsigned *word, size_t *value)
+{
+    if (strcmp(giving->owner, owner) != 0)
+        return false;
+    for (unsigned i = giving->first; i < giving->command.count; i++) {
+        const char *words = command_word(&giving->command, i);
+        size_t own = strlen(owner);
+        size_t skip = strncmp(words, owner, own) == 0 && words[own] == '.' ? own + 1 : 0;
+        if (strncmp(words + skip, key, bytes) != 0 || words[skip + bytes] != '=')
+            continue;
+        *word = i;
+        *value = skip + bytes + 1;
+        return true;
+    }
+    return false;
+}
+
+/* --- a script --------------------------------------------------------------------------------- */
+
+struct place {
+    size_t line, bytes; /* of the script; bytes 0: it gives no such setting */
+};
+
+static void line_copy(char to[COMMAND_BYTES], const char *line, size_t bytes)
+{
+    struct text text = {to, COMMAND_BYTES, 0, false};
+    text_clear(&text);
+    text_add_bytes(&text, line, bytes);
+}
+
+/* Returns the last line that gives the setting.  A later rate of zero only ends the load, so it is
+ * not the value that the lesson is about. */
+static struct place place_find(const char *script, const char *owner, const char *key,
+                               size_t key_bytes, struct giving *found)
+{
+    struct place place = {0, 0};
+    for (size_t at = 0; script[at];) {
+        size_t bytes = strcspn(script + at, "\n"), value;
+        char line[COMMAND_BYTES];
+        struct giving giving;
+        unsigned word;
+        line_copy(line, script + at, bytes);
+        if (giving_read(&giving, line) && gives(&giving, owner, key, key_bytes, &word, &value) &&
+            !(place.bytes && strncmp(command_word(&giving.command, word) + value, "0/", 2) == 0)) {
+            place = (struct place){at, bytes};
+            *found = giving;
+        }
+        at += bytes + (script[at + bytes] == '\n');
+    }
+    return place;
+}
+
+/* The command with another value of one of its words. */
+static void giving_put(struct text *to, const struct giving *giving, unsigned word, size_t key,
+                       const char *value)
+{
+    char words[COMMAND_BYTES];
+    struct command one;
+    for (unsigned i = 0; i < giving->command.count; i++) {
+        struct text text = TEXT(words);
+        text_add_bytes(&text, command_word(&giving->command, i),
+                       i == word ? key : strlen(command_word(&giving->command, i)));
+        text_add(&text, i == word ? value : "");
+        command_of(&one, words, (const char *)NULL);
+        text_add(to, i ? " " : "");
+        language_join(to, &one);
+    }
+}
+
+/* The script with one setting changed; frees the one that it was. */
+static char *setting_put(char *script, const char *owner, const char *key, size_t key_bytes,
+                         const char *value)
+{
+    struct giving giving;
+    struct place place = place_find(script, owner, key, key_bytes, &giving);
+    size_t room = strlen(script) + 2 * COMMAND_BYTES, built = lesson_script_built(script);
+    size_t before = place.bytes ? place.line : built, from = 0;
+    unsigned word = 0;
+    char *changed = malloc(room);
+    struct text to = {changed, room, 0, false};
+    if (!changed) {
+        free(script);
+        return NULL;
+    }
+    text_clear(&to);
+    text_add_bytes(&to, script, before);
+    if (place.bytes) {
+        gives(&giving, owner, key, key_bytes, &word, &from);
+        giving_put(&to, &giving, word, from, value);
+    } else {
+        char pair[COMMAND_BYTES];
+        struct text words = TEXT(pair);
+        struct command set;
+        text_add_bytes(&words, key, key_bytes + 1);
+        text_add(&words, value);
+        command_of(&set, "set", owner, pair, (const char *)NULL);
+        language_join(&to, &set);
+        text_add_char(&to, '\n');
+    }
+    text_add(&to, script + before + place.bytes);
+    free(script);
+    return changed;
+}
+
+const char *own_command(const char *line, char *command, size_t bytes)
+{
+    struct text to = {command, bytes, 0, false};
+    bool quoted = false;
+    const char *end = line;
+    for (; *end && (quoted || *end != ';'); end++)
+        quoted = quoted != (*end == '"');
+    text_clear(&to);
+    text_add_bytes(&to, line, (size_t)(end - line));
+    return *end ? end + 1 : NULL;
+}
+
+/* The script with the values of such a line in the place of its own: each where the script gives it
+ * last, or else before anything happens.  NULL without memory.  The caller frees. */
+static char *own_script(const char *script, const char *line)
+{
+    char words[COMMAND_BYTES], *changed = strdup(script);
+    struct giving giving;
+    while (line && changed) {
+        line = own_command(line, words, sizeof words);
+        if (!giving_read(&giving, words))
+            continue;
+        for (unsigned i = giving.first; changed && i < giving.command.count; i++) {
+            const char *pair = command_word(&giving.command, i), *equals = strchr(pair, '=');
+            const char *dot = strchr(pair, '.');
+            const char *key = dot && dot < equals ? dot + 1 : pair;
+            if (equals)
+                changed =
+                    setting_put(changed, giving.owner, key, (size_t)(equals - key), equals + 1);
+        }
+    }
+    return changed;
+}
+
+/* --- the line --------------------------------------------------------------------------------- */
+
+/* As the script gives it, or as it is when the world is built. */
+static bool value_add(const char *script, struct session *built, const char *owner, const char *key,
+                      struct text *to)
+{
+    struct giving giving;
+    const struct world *world = session_variant(built, 0)->world;
+    size_t value, bytes = strlen(key);
+    unsigned word;
+    if (place_find(script, owner, key, bytes, &giving).bytes &&
+        gives(&giving, owner, key, bytes, &word, &value)) {
+        text_add(to, command_word(&giving.command, word) + value);
+        return true;
+    }
+    uint32_t id = component_find(world, owner);
+    int row = id ? parameter_find(component_kind(world, id), key) : -1;
+    if (row >= 0)
+        parameter_add(to, world, &component_kind(world, id)->parameters[row],
+                      parameter_get(world, id, (unsigned)row));
+    return row >= 0;
+}
+
+/* "s1,s2,s3.quorum": the first of them is shown, and the others get its value. */
+static bool offered_read(const char *offered, char owner[2 * NAME_BYTES], const char **others,
+                         const char **key)
+{
+    const char *dot = strrchr(offered, '.');
+    size_t first = strcspn(offered, ",.");
+    struct text who = {owner, 2 * NAME_BYTES, 0, false};
+    text_clear(&who);
+    text_add_bytes(&who, offered, first);
+    *others = offered[first] == ',' ? offered + first + 1 : NULL;
+    *key = dot ? dot + 1 : "";
+    return dot != NULL && !strchr(offered, '=');
+}
+
+static void pair_add(struct text *to, const char *key, const char *value)
+{
+    char pair[COMMAND_BYTES];
+    struct command one;
+    text_printf(&TEXT(pair), "%s=%s", key, value);
+    if (!*value) { /* save="" is how people write it */
+        text_printf(to, " %s\"\"", pair);
+        return;
+    }
+    command_of(&one, pair, (const char *)NULL);
+    text_add_char(to, ' ');
+    language_join(to, &one);
+}
+
+bool own_line(const struct lesson_run *run, const struct own *own, struct text *to,
+              struct error *error)
+{
+    char owner[2 * NAME_BYTES], before[2 * NAME_BYTES] = "", value[COMMAND_BYTES];
+    const char *others, *key;
+    struct session *built = lesson_run_built(run, error);
+    struct command names;
+    bool known = built && language_split(&names, own->block->words, 0, error);
+    text_clear(to);
+    for (unsigned i = 0; known && i < names.count; i++) {
+        if (!offered_read(command_word(&names, i), owner, &others, &key))
+            continue;
+        known = value_add(run->script, built, owner, key, &TEXT_CLEARED(value)) ||
+                error_set(error, ERROR_LESSON_PLACE, 0, command_word(&names, i));
+        if (strcmp(owner, before) != 0) { /* what is one part's stands together */
+            text_add(to, to->used ? "; set " : "set ");
+            text_add(to, owner);
+            memcpy(before, owner, sizeof before);
+        }
+        pair_add(to, key, value);
+    }
+    session_close(built);
+    return known;
+}
+
+/* Adds what the others get: the value of the part that is shown. */
+static void others_add(const struct giving *giving, const char *offered, struct text *to)
+{
+    char owner[2 * NAME_BYTES], other[NAME_BYTES];
+    const char *others, *key;
+    unsigned word;
+    size_t value;
+    if (!offered_read(offered, owner, &others, &key) ||
+        !gives(giving, owner, key, strlen(key), &word, &value))
+        return;
+    while (others && *others != '.') {
+        size_t bytes = strcspn(others, ",.");
+        text_add_bytes(&TEXT(other), others, bytes);
+        text_printf(to, "; set %s", other);
+        pair_add(to, key, command_word(&giving->command, word) + value);
+        others += bytes + (others[bytes] == ',');
+    }
+}
+
+static void line_expand(const struct own *own, const char *line, struct text *to)
+{
+    struct command names;
+    struct error error;
+    text_clear(to);
+    text_add(to, line);
+    if (!language_split(&names, own->block->words, 0, &error))
+        return;
+    while (line) {
+        char words[COMMAND_BYTES];
+        struct giving giving;
+        line = own_command(line, words, sizeof words);
+        for (unsigned i = 0; giving_read(&giving, words) && i < names.count; i++)
+            others_add(&giving, command_word(&names, i), to);
+    }
+}
+
+/* --- counting --------------------------------------------------------------------------------- */
+
+/* Each command as the lesson's world would take it: what is wrong stands in the line itself. */
+static bool line_check(const struct lesson_run *run, const char *line, struct error *error)
+{
+    struct session *built = lesson_run_built(run, error);
+    const char *at = line;
+    bool right = built != NULL;
+    while (right && at) {
+        char words[COMMAND_BYTES];
+        struct command command;
+        const char *next = own_command(at, words, sizeof words);
+        right = language_split(&command, words, 0, error);
+        bool sets = strcmp(command_word(&command, 0), "set") == 0;
+        if (right && command.count && !sets)
+            right = error_set(error, ERROR_OWN_SETS, 0, command_word(&command, 0));
+        else if (right && command.count)
+            right = session_line(built, words, error);
+        if (!right)
+            error->column = language_column(&command, error) + (uint32_t)(at - line);
+        at = next;
+    }
+    session_close(built);
+    return right;
+}
+
+struct session *own_built(const struct lesson_run *run, const struct own *own, const char *line,
+                          struct error *error)
+{
+    char whole[COMMAND_BYTES];
+    struct text expanded = TEXT(whole);
+    line_expand(own, line, &expanded);
+    if (!line_check(run, whole, error))
+        return NULL;
+    char *script = own_script(run->script, whole);
+    struct lesson_run with = *run;
+    with.script = script ? script : "";
+    with.events_max = OWN_EVENTS_MOST;
+    struct session *session = lesson_run_built(&with, error);
+    error->column = 0;
+    free(script);
+    return session;
+}
+
+bool own_counted(struct session *session, const struct own *own, struct value *counted,
+                 struct error *error)
+{
+    enum session_state state = session_state(session);
+    if (state == SESSION_OVER)
+        error_set(error, ERROR_OWN_NO_END, 0, NULL);
+    else if (state == SESSION_FAILED)
+        *error = *session_error(session);
+    else if (own->question ? lesson_count(session, own->question, counted)
+                           : lesson_place(session, own->metric, counted) == TOLD_KNOWN)
+        return true;
+    else
+        error_set(error, ERROR_LESSON_NO_VALUE, 0, own->metric);
+    error->column = 0;
+    return false;
+}

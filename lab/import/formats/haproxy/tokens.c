@@ -1,0 +1,131 @@
+/*
+ * haproxy.cfg's words: blanks, both kinds of quotes, escapes, environment variables.
+ */
+#include "lab/import/formats/haproxy/tokens.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/base/errors.h"
+#include "lab/import/common/line_reader.h"
+
+#define VARIABLE_BYTES 128
+
+static bool is_blank(char c)
+{
+    return c == ' ' || c == '\t' || c == '\r';
+}
+
+static bool is_comment(const struct line_reader *reader)
+{
+    return *reader->at == '#';
+}
+
+/* A backslash keeps the next character; \n \r \t and \xNN are no text. */
+static void escape_take(struct line_reader *reader)
+{
+    char next = line_peek(reader, 1);
+    line_step(reader, next == 'x' ? 4 : 2);
+    if (next == 'n' || next == 'r' || next == 't' || next == 'x')
+        next = '\n';
+    line_put(reader, next);
+}
+
+static bool is_named(char c, bool first)
+{
+    bool letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_' || c == '.';
+    return letter || (!first && c >= '0' && c <= '9');
+}
+
+/* $NAME, ${NAME}, ${NAME-otherwise}, ${NAME[*]}; one that is not set is empty. */
+static void variable_take(struct line_reader *reader)
+{
+    char name[VARIABLE_BYTES], otherwise[VARIABLE_BYTES] = "";
+    size_t used = 0;
+    bool braces = line_peek(reader, 1) == '{';
+    line_step(reader, braces ? 2 : 1);
+    for (; is_named(line_peek(reader, 0), used == 0); line_step(reader, 1))
+        if (used + 1 < sizeof name)
+            name[used++] = line_peek(reader, 0);
+    name[used] = 0;
+    used = 0;
+    bool has_default = braces && line_peek(reader, 0) == '-';
+    for (; braces && reader->at < reader->end && line_peek(reader, 0) != '}'; line_step(reader, 1))
+        if (has_default && used + 1 < sizeof otherwise)
+            otherwise[used++] = line_peek(reader, 0);
+    line_step(reader, braces ? 1 : 0);
+    const char *value = getenv(name);
+    for (const char *c = value ? value : has_default ? otherwise + 1 : ""; *c; c++)
+        line_put(reader, *c);
+}
+
+/* From the opening quote to behind the closing one; false when there is none. */
+static bool quoted_take(struct line_reader *reader, char quote)
+{
+    line_step(reader, 1);
+    while (reader->at < reader->end && line_peek(reader, 0) != quote) {
+        char next = line_peek(reader, 1);
+        if (quote == '"' && line_peek(reader, 0) == '\\' && reader->end - reader->at > 1) {
+            escape_take(reader);
+        } else if (quote == '"' && line_peek(reader, 0) == '$' &&
+                   (next == '{' || is_named(next, true))) {
+            variable_take(reader);
+        } else {
+            line_put(reader, line_peek(reader, 0));
+            line_step(reader, 1);
+        }
+    }
+    if (reader->at >= reader->end)
+        return false;
+    line_step(reader, 1);
+    return true;
+}
+
+static bool word_take(struct line_reader *reader, struct error *error)
+{
+    while (reader->at < reader->end && !is_blank(*reader->at) && *reader->at != '#') {
+        char c = *reader->at;
+        uint32_t column = reader->column;
+        if (c == '\\' && reader->end - reader->at > 1) {
+            escape_take(reader);
+        } else if (c != '"' && c != '\'') {
+            line_put(reader, c);
+            line_step(reader, 1);
+        } else if (!quoted_take(reader, c)) {
+            return c == '"' ? line_wrong(error, ERROR_OPEN_QUOTE, column, NULL, NULL)
+                            : line_wrong(error, ERROR_MISSING_WORD, column, "'", "'...'");
+        }
+    }
+    return true;
+}
+
+bool haproxy_split(struct command *command, const char *line, size_t bytes, uint32_t line_number,
+                   struct error *error)
+{
+    static const struct line_grammar grammar = {is_blank, is_comment, word_take};
+    return line_split(command, line, bytes, line_number, &grammar, error);
+}
+
+bool haproxy_time(const char *word, uint64_t *time_ns, struct error *error)
+{
+    static const struct {
+        const char *name;
+        uint64_t ns;
+    } units[] = {
+        {"", MS_NS},           {"us", US_NS},           {"ms", MS_NS},           {"s", SECOND_NS},
+        {"m", 60 * SECOND_NS}, {"h", 3600 * SECOND_NS}, {"d", 86400 * SECOND_NS}};
+    const uint64_t most_ns = 2147483647 * MS_NS; /* HAProxy's own */
+    uint64_t number = 0;
+    const char *at = word;
+    for (; *at >= '0' && *at <= '9' && number < most_ns / 10; at++)
+        number = number * 10 + (uint64_t)(*at - '0');
+    for (size_t i = 0; i < sizeof units / sizeof units[0] && at != word; i++) {
+        if (strcmp(at, units[i].name) != 0)
+            continue;
+        if (number > most_ns / units[i].ns)
+            return error_set(error, ERROR_OUT_OF_RANGE, 0, word, "0", "24d");
+        *time_ns = number * units[i].ns;
+        return true;
+    }
+    return error_set(error, ERROR_UNKNOWN_UNIT, 0, word, "500ms, 5s, 1m, 2h");
+}

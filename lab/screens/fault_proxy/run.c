@@ -1,0 +1,107 @@
+/* Opens the plug, and runs it on a screen or as lines.  See run.h. */
+#include "lab/screens/fault_proxy/run.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "lab/app/open/open.h"
+#include "lab/app/view/screen_loop.h"
+#include "lab/cli/batch.h"
+#include "lab/screens/fault_proxy/screen.h"
+#include "lab/serve/proxy/commands.h"
+#include "lab/serve/proxy/messages.h"
+#include "lab/tui/term/stdin_reader.h"
+#include "lab/tui/term/wall_clock.h"
+
+struct run {
+    struct through *through;
+    bool plain;
+    enum language language;
+    struct screen_loop screen;
+};
+
+static void on_news(void *user, uint32_t line, enum line_news news)
+{
+    struct run *run = user;
+    if (run->plain)
+        printf("%s: %s\n", through_target(run->through, line)->name,
+               line_news_words(news, run->language));
+    else
+        plug_news(&run->screen.model, line, news);
+}
+
+static void on_readable(void *user)
+{
+    struct screen_loop *screen = user;
+    through_turn(plug_of(&screen->model)->through);
+}
+
+static int run_screen(struct run *run)
+{
+    int status = STATUS_WRONG;
+    model_init(&run->screen.model, through_screens, run->language);
+    run->screen.model.wall_ns = wall_ns;
+    if (screen_loop_open(&run->screen, (struct screen_options){0})) {
+        plug_show(&run->screen.model, run->through);
+        loop_watch_descriptor(run->screen.loop, through_descriptor(run->through), on_readable);
+        status = screen_loop_run(&run->screen);
+    }
+    model_release(&run->screen.model);
+    return status;
+}
+
+static int run_lines(struct through *through, enum language language)
+{
+    char line[256];
+    struct stdin_reader reader = {.line = line, .size = sizeof line, .skip_long = true};
+    enum stdin_status status;
+    stdin_reader_watch(&reader, through_descriptor(through), true);
+    through_greet(through, language, stdout);
+    if (isatty(STDIN_FILENO))
+        puts(tr(language, "Type cut, freeze, slow, lose, kill, mend, status, help or quit.",
+                "명령: cut, freeze, slow, lose, kill, mend, status, help, quit"));
+    while ((status = stdin_read_line(&reader)) != STDIN_END && status != STDIN_SIGNAL) {
+        through_turn(through);
+        if (status == STDIN_TOO_LONG)
+            puts(tr(language, "The command is too long.", "명령이 너무 깁니다."));
+        else if (status == STDIN_LINE && !through_typed(through, line, language, stdout))
+            break;
+    }
+    stdin_reader_unwatch(&reader, false);
+    return status == STDIN_SIGNAL ? 128 + reader.signal : batch_flush(0, language);
+}
+
+static void failure_print(uint16_t port, enum language language)
+{
+    if (!port)
+        fprintf(stderr, "outage: --through: %s\n", strerror(errno));
+    else
+        fprintf(stderr,
+                tr(language, "outage: cannot listen on port %u (%s); choose another --port\n",
+                   "outage: %u번 포트를 열 수 없습니다(%s). 다른 --port를 지정하세요\n"),
+                port, strerror(errno));
+}
+
+int through_run(const struct targets *targets, uint16_t port, bool plain, enum language language)
+{
+    struct run *run = calloc(1, sizeof *run);
+    int status = STATUS_WRONG;
+    uint16_t failed;
+    if (!run)
+        return status;
+    run->plain = plain;
+    run->language = language;
+    run->through =
+        through_open(targets, &(struct through_options){port, wall_ns, on_news, run}, &failed);
+    if (run->through) {
+        status = plain ? run_lines(run->through, language) : run_screen(run);
+        through_close(run->through);
+    } else {
+        failure_print(failed, language);
+    }
+    free(run);
+    return status;
+}

@@ -1,0 +1,15 @@
+/* A run beside the one that is shown, gone through to its end as long work. */
+#ifndef LAB_SCREENS_LESSON_FLOW_BACKGROUND_RUN_H
+#define LAB_SCREENS_LESSON_FLOW_BACKGROUND_RUN_H
+
+#include "lab/app/model/model.h"
+
+/* Gets the session in the state in which it ended; NULL: there was none, or Esc stopped it. */
+typedef void aside_then(struct model *model, struct session *session);
+
+/* Takes a session that is built, and closes it after `then`.  `metric`: that will be read; spof.*
+ * is searched for, too.  Both may be NULL. */
+void aside_run(struct model *model, struct session *session, const char *metric, aside_then *then);
+bool aside_has_ended(const struct session *session); /* and no line failed */
+
+#endif

@@ -1,0 +1,108 @@
+/* Guesses of a limit, as people type them.  See guesses.h. */
+#include "lab/screens/limit/guesses.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "lab/app/model/field.h"
+#include "lab/tui/canvas/canvas.h"
+#include "lab/course/lesson/lesson.h"
+
+#define NAME_COLUMNS 8
+#define BET_LARGEST  INT64_C(1000000000000)
+
+bool bets_number(const char *words, int64_t *number)
+{
+    char bare[FIELD_BYTES];
+    size_t bytes = (size_t)snprintf(bare, sizeof bare, "%s", words);
+    if (bytes > 2 && bytes < sizeof bare && strcmp(bare + bytes - 2, "/s") == 0)
+        bare[bytes - 2] = 0;
+    return lesson_guess_number(bare, number) && *number > 0 && *number <= BET_LARGEST;
+}
+
+/* Whole letters, as many as have room. */
+static void name_set(struct bet *bet, const char *name, size_t bytes)
+{
+    bet->writer[0] = 0;
+    for (bytes = bytes < sizeof bet->name ? bytes : sizeof bet->name - 1;; bytes--) {
+        snprintf(bet->name, sizeof bet->name, "%.*s", (int)bytes, name);
+        if (!bytes || (((unsigned char)name[bytes] & 0xc0) != 0x80 &&
+                       canvas_width(bet->name) <= NAME_COLUMNS))
+            return;
+    }
+}
+
+static bool bet_read(struct bet *bet, const char *words)
+{
+    size_t name = strcspn(words, " ");
+    if (bets_number(words, &bet->number))
+        return true;
+    if (strchr("0123456789-", words[0]) || !bets_number(words + name, &bet->number))
+        return false;
+    name_set(bet, words, name);
+    return true;
+}
+
+/* A guess ends at a comma that a space follows, because any other comma groups digits. */
+static size_t bet_length(const char *words)
+{
+    size_t length = 0;
+    while (words[length] && !(words[length] == ',' && words[length + 1] == ' '))
+        length++;
+    return length;
+}
+
+enum bets_read bets_add(struct bets *bets, const char *words)
+{
+    struct bets more = *bets;
+    for (words += strspn(words, " "); *words; words += strspn(words, ", ")) {
+        char one[FIELD_BYTES];
+        size_t bytes = bet_length(words);
+        snprintf(one, sizeof one, "%.*s", (int)bytes, words);
+        if (more.count == BETS_MOST)
+            return BETS_TOO_MANY;
+        if (!bet_read(&more.at[more.count++], one))
+            return BETS_NO_NUMBER;
+        words += bytes;
+    }
+    *bets = more;
+    return BETS_READ;
+}
+
+bool bets_put(struct bets *bets, const char *writer, int64_t number)
+{
+    struct bet *bet = bets->at;
+    while (bet < bets->at + bets->count &&
+           chat_names_alike(bet->writer[0] ? bet->writer : bet->name, writer) != 2)
+        bet++;
+    if (bet == bets->at + BETS_MOST)
+        return false;
+    bets->count += bet == bets->at + bets->count;
+    bet->number = number;
+    if (writer[0]) {
+        name_set(bet, writer,
+                 canvas_width(writer) > NAME_COLUMNS ? strcspn(writer, " ") : strlen(writer));
+        snprintf(bet->writer, sizeof bet->writer, "%s", writer);
+    }
+    return true;
+}
+
+const char *bets_name(const struct bets *bets, uint32_t who)
+{
+    static const char *const letters[BETS_MOST] = {"A", "B", "C", "D", "E"};
+    return bets->at[who].name[0] ? bets->at[who].name : letters[who];
+}
+
+static double times_off(const struct bet *bet, uint64_t limit)
+{
+    double guess = (double)bet->number, found = (double)limit;
+    return guess > found ? guess / found : found / guess;
+}
+
+bool bets_is_nearest(const struct bets *bets, uint32_t who, uint64_t limit)
+{
+    for (uint32_t i = 0; limit && i < bets->count; i++)
+        if (times_off(&bets->at[i], limit) < times_off(&bets->at[who], limit))
+            return false;
+    return limit > 0;
+}

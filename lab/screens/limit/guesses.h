@@ -1,0 +1,30 @@
+/* What people guess the limit to be, and who is nearest. */
+#ifndef LAB_SCREENS_LIMIT_GUESSES_H
+#define LAB_SCREENS_LIMIT_GUESSES_H
+
+#include "lab/base/paste/chat.h"
+#include "lab/course/progress/progress.h"
+
+#define BETS_MOST 5 /* their names have room below the axis */
+
+struct bets {
+    struct bet {
+        char name[SAVED_NAME_BYTES];  /* "": a letter.  It stays for the next round */
+        char writer[CHAT_NAME_BYTES]; /* the whole name in the chat; "": it was typed */
+        int64_t number;
+    } at[BETS_MOST];
+    uint32_t count;
+};
+
+enum bets_read { BETS_READ, BETS_NO_NUMBER, BETS_TOO_MANY };
+
+/* Adds "40k", "민수 6만" or "Ann 4k, Bo 60k": all of it, or nothing. */
+enum bets_read bets_add(struct bets *bets, const char *words);
+bool bets_number(const char *words, int64_t *number); /* "40k", "500/s" */
+/* A guess from the chat.  It replaces that writer's earlier one.  False: all places are taken. */
+bool bets_put(struct bets *bets, const char *writer, int64_t number);
+const char *bets_name(const struct bets *bets, uint32_t who);
+/* On a logarithmic axis: half the limit is as far off as twice the limit. */
+bool bets_is_nearest(const struct bets *bets, uint32_t who, uint64_t limit);
+
+#endif

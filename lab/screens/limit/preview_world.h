@@ -1,0 +1,27 @@
+/* A world of its own that runs at one load, for the picture: the open world stays as it is. */
+#ifndef LAB_SCREENS_LIMIT_PREVIEW_WORLD_H
+#define LAB_SCREENS_LIMIT_PREVIEW_WORLD_H
+
+#include "lab/search/limit/limit.h"
+#include "lab/session/snapshot/look.h"
+
+struct specimen {
+    struct session *session; /* NULL: none runs */
+    uint64_t load;
+    uint64_t goal_ns, end_ns; /* it hurries until all are connected; then it follows the wall */
+    uint64_t since_ns;        /* of the wall's time, since the last beat */
+    unsigned beat;
+    struct look look;
+    bool ready; /* `look` has figures. */
+};
+
+/* Nothing changes if it already has this load, and a load of 0 closes it.  `fix` may be NULL. */
+void specimen_open(struct specimen *specimen, const struct limit_search *search, uint64_t load,
+                   const struct limit_changes *fix);
+void specimen_close(struct specimen *specimen);
+bool specimen_runs(const struct specimen *specimen);
+bool specimen_time(struct specimen *specimen,
+                   uint64_t elapsed_ns);       /* true: the picture is another one */
+bool specimen_work(struct specimen *specimen); /* one slice; false: nothing was due */
+
+#endif

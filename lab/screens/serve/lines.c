@@ -1,0 +1,189 @@
+/* Waits for apps, signals and lines at once, and shows the answer to each line. */
+#include "lab/screens/serve/lines.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "lab/app/open/open.h"
+#include "lab/base/errors.h"
+#include "lab/cli/batch.h"
+#include "lab/session/language/commands.h"
+#include "lab/app/plain/plain_say.h"
+#include "lab/screens/serve/screen.h"
+#include "lab/tui/term/stdin_reader.h"
+#include "lab/tui/term/wall_clock.h"
+
+#define TYPED_BYTES 8192
+
+struct service {
+    struct model model;
+    struct serve *serve;
+    bool said; /* the command that is under way has an answer */
+    bool over;
+    int status;
+};
+
+/* --- what is said ----------------------------------------------------------------------------- */
+
+static void say(const char *words)
+{
+    size_t bytes = strlen(words);
+    fputs(words, stdout);
+    if (bytes == 0 || words[bytes - 1] != '\n')
+        putchar('\n');
+    fflush(stdout);
+}
+
+static void on_text(void *user, int variant, const char *words)
+{
+    struct service *service = user;
+    const struct variant *of =
+        variant < 0 ? NULL : session_variant(service->model.session, (uint32_t)variant);
+    service->said = true;
+    if (of && of->name[0])
+        printf("[%s]\n", of->name);
+    say(words);
+}
+
+static void on_guest(void *user, const struct guest_output *output)
+{
+    const struct service *service = user;
+    if (service->serve)
+        serve_hears(service->serve, output);
+}
+
+static void on_news(void *user, const char *words)
+{
+    (void)user;
+    say(words);
+}
+
+static void say_error(const struct service *service, const struct error *error)
+{
+    char line[2048];
+    error_add(&TEXT_CLEARED(line), error, service->model.language);
+    say(line);
+}
+
+/* --- commands --------------------------------------------------------------------------------- */
+
+static void run_line(struct service *service, char *line)
+{
+    struct model *model = &service->model;
+    struct app_answer answer;
+    trim_input_line(line);
+    if (line[0] == '\0')
+        return;
+    service->said = false;
+    app_answer(model, line, &answer);
+    serve_set_ports(service->serve); /* who reads that it is done finds it done */
+    if (answer.meaning == MEANS_LEAVE || answer.meaning == MEANS_HOME) {
+        service->over = true;
+        service->status = answer.meaning == MEANS_HOME ? SERVED_HOME : 0;
+    } else if (answer.meaning == MEANS_HELP) {
+        plain_help(model, PLAIN_AT_COMMANDS | PLAIN_SERVING);
+    } else if (answer.meaning != MEANS_DONE || !service->said || lab_command_writes(line)) {
+        plain_show(model, &answer);
+    }
+    fflush(stdout);
+}
+
+static void run(struct service *service)
+{
+    char line[TYPED_BYTES];
+    struct stdin_reader reader = {.line = line, .size = sizeof line};
+    stdin_reader_watch(&reader, serve_descriptor(service->serve), false);
+    while (!service->over) {
+        enum stdin_status status = stdin_read_line(&reader);
+        if (status == STDIN_SIGNAL) {
+            service->status = 128 + reader.signal;
+            break;
+        }
+        service->over = status == STDIN_END;
+        if (status == STDIN_LINE)
+            run_line(service, line);
+        if (!serve_turn(service->serve)) {
+            say_error(service, session_error(service->model.session));
+            service->status = STATUS_WRONG;
+            break;
+        }
+    }
+    stdin_reader_unwatch(&reader, service->status == SERVED_HOME);
+}
+
+/* --- opening ---------------------------------------------------------------------------------- */
+
+static bool world_open_file(struct model *model, const char *path)
+{
+    struct error error;
+    size_t bytes;
+    char *script = batch_read(path, &bytes, model->language);
+    if (!script)
+        return false;
+    bool sealed = bytes > strlen(SEALED) && memcmp(script, SEALED, strlen(SEALED)) == 0;
+    bool opened = !sealed && model_open_script(model, path, script, bytes) &&
+                  session_state(model->session) != SESSION_FAILED;
+    free(script);
+    if (sealed) {
+        error_set(&error, ERROR_SEAL_RUN, 0, path);
+        batch_error(path, NULL, &error, model->language);
+    } else if (!opened) {
+        fprintf(stderr, "%s\n", model->message);
+    } else {
+        model_show_first(model, screen_that_shows(model, SHOWS_WORLD));
+        model->ports_open = serving_of(model)->guessed = true; /* lines ask for no guess */
+    }
+    return opened;
+}
+
+static int serve_world(struct service *service, const char *path, uint16_t port)
+{
+    char words[300];
+    struct text text = TEXT(words);
+    struct error error;
+    if (!world_open_file(&service->model, path))
+        return STATUS_WRONG;
+    service->serve = serve_open(service->model.session,
+                                &(struct serve_options){.port = port,
+                                                        .date_ms = wall_ms(),
+                                                        .wall_ns = wall_ns,
+                                                        .news = on_news,
+                                                        .user = service,
+                                                        .language = service->model.language},
+                                &error);
+    if (!service->serve) {
+        text_clear(&text);
+        error_add(&text, &error, service->model.language);
+        fprintf(stderr, "outage: %s\n", words);
+        return STATUS_WRONG;
+    }
+    for (uint32_t i = 0; serve_port(service->serve, i); i++) {
+        text_clear(&text);
+        serve_port_words(service->serve, serve_port(service->serve, i), &text);
+        say(words);
+    }
+    if (isatty(STDIN_FILENO))
+        say(tr(service->model.language,
+               "Type a command, such as `power-cut redis-1`, `power-on redis-1` or `help`.",
+               "명령을 입력하세요. 예: `power-cut redis-1`, `power-on redis-1`, `help`"));
+    run(service);
+    serve_close(service->serve);
+    return service->status;
+}
+
+int served_lines(const struct screen *const *screens, const struct serve_asked *asked,
+                 enum language language)
+{
+    static struct service service;
+    struct model *model = &service.model;
+    model_init(model, screens, language);
+    model->host = &service;
+    model->hear = on_guest;
+    model->say = on_text;
+    batch_guard();
+    int status = serve_world(&service, asked->path, asked->port);
+    model_release(model);
+    return status == SERVED_HOME ? status : batch_flush(status, language);
+}

@@ -1,0 +1,15 @@
+/* outage serve --plain: a world behind real ports, driven by lines of standard input. */
+#ifndef LAB_SCREENS_SERVE_LINES_H
+#define LAB_SCREENS_SERVE_LINES_H
+
+#include "lab/app/model/screens.h"
+#include "lab/serve/serve.h"
+
+/* `home` was typed: the ports are closed, and the next lines are unread. */
+#define SERVED_HOME (-1)
+
+/* Returns the exit status, or SERVED_HOME. */
+int served_lines(const struct screen *const *screens, const struct serve_asked *asked,
+                 enum language language);
+
+#endif

@@ -1,0 +1,162 @@
+/* The keys of the screen of an app outside. */
+#include "lab/screens/serve/screen.h"
+
+#include <stdlib.h>
+
+#include "lab/app/clock/drive.h"
+#include "lab/app/commands/command.h"
+#include "lab/app/input/keys.h"
+#include "lab/app/menus/faults.h"
+#include "lab/app/menus/menu.h"
+#include "lab/app/view/connection_help.h"
+#include "lab/screens/serve/serving.h"
+#include "lab/serve/serve.h"
+
+/* A key opens the ports, or shows the app that is there. */
+static bool press_serve(struct model *model, const struct key *key)
+{
+    const struct part *app = look_part_id(&model->look, serving_app(model));
+    (void)key;
+    if (!model->session)
+        return false;
+    if (!model->ports_open)
+        return model_command(model, "serve");
+    return app && serving_open(model, app);
+}
+
+static bool can_serve(const struct model *model)
+{
+    return !serve_missing(model->language);
+}
+
+/* Records the guess, which may be empty, and injects the fault that waited for it. */
+static void press_pull_lock(struct model *model)
+{
+    struct serving *serving = serving_of(model);
+    const char *words = model->field.text;
+    uint32_t keys = serving_at_stake(model);
+    char *end;
+    unsigned long number = strtoul(words, &end, 10);
+    if (*end || number > keys) {
+        model_tell(model,
+                   tr(model->language, "Enter a number from 0 to %u.",
+                      "0부터 %u까지의 숫자를 입력하세요."),
+                   keys);
+        field_set(&model->field, "");
+        return;
+    }
+    serving->guess = (uint32_t)number;
+    serving->guessed = true;
+    serving->skipped = end == words;
+    model->asking = FIELD_NONE;
+    model_command(model, serving->line);
+}
+
+/* The life of the write that wrote the chosen key. */
+static void press_served_key(struct model *model)
+{
+    struct served_keys keys;
+    serving_keys(model, &keys);
+    if (keys.count == 0 || (!serving_of(model)->guessed && serving_stage(model) != SERVING_BACK)) {
+        model_tell(model, "%s",
+                   keys.count ? tr(model->language,
+                                   "The trace would give away the answer. Inject a fault first.",
+                                   "추적을 보면 정답이 드러납니다. 먼저 장애를 주입하세요.")
+                              : tr(model->language, "Your app has not written a key yet.",
+                                   "앱이 기록한 키가 아직 없습니다."));
+        return;
+    }
+    const struct guest_key *row = &keys.rows[model->row < keys.count ? model->row : 0];
+    if (!model->ports_open) /* else the app would wait */
+        drive_play(model, false);
+    screen_enter(model, "trace", row->write);
+}
+
+/* Esc: the list of what is gone was seen. */
+static bool press_served_seen(struct model *model, const struct key *key)
+{
+    (void)key;
+    if (serving_stage(model) != SERVING_BACK)
+        return false;
+    serving_of(model)->pulled_ns = 0;
+    serving_of(model)->seen_ns = model->look.now_ns;
+    return true;
+}
+
+/* In a call others look on: values need not be shown. */
+static void press_served_values(struct model *model)
+{
+    serving_of(model)->no_values = !serving_of(model)->no_values;
+}
+
+static bool is_back(const struct model *model)
+{
+    return serving_stage(model) == SERVING_BACK;
+}
+
+static bool is_not_back(const struct model *model)
+{
+    return !is_back(model);
+}
+
+static bool press_result(struct model *model, const struct key *key)
+{
+    return serving_offers_again(model) ? panel_press(model, 0) : press_served_seen(model, key);
+}
+
+static bool press_rerun(struct model *model, const struct key *key)
+{
+    return panel_press(model, key->letter - '1');
+}
+
+static const struct action pull_keys[] = {
+    {"Enter", ON_LINE, {"inject the fault", "장애 주입"}, .call = press_pull_lock},
+    {"Esc", ON_LINE, {"cancel", "취소"}, .call = keys_leave_field},
+    {0}};
+
+const struct screen pull_field = {.keys = pull_keys};
+
+static const struct action keys[] = {
+    {"Enter", UNLISTED, .act = press_result, .here = is_back},
+    {"1-2",
+     IN_HELP,
+     {"rerun with another setting", "다른 설정으로 재실행"},
+     .act = press_rerun,
+     .here = serving_offers_again},
+    {.also = recover_keys},
+    {.also = select_keys},
+    {"i", ON_LINE, {"trace the write", "쓰기 추적"}, .call = press_served_key},
+    {"Enter", UNLISTED, .call = press_served_key},
+    {"e", IF_ROOM, {"edit settings", "설정 변경"}, .call = menu_open_settings},
+    {"P", IF_ROOM, {"hide or show values", "값 숨기기/보이기"}, .call = press_served_values},
+    {"Esc", ON_LINE, {"close the result", "결과 닫기"}, .act = press_served_seen, .here = is_back},
+    {.also = connect_copy_keys, .here = is_not_back},
+    {.also = clock_keys},
+    {.also = fault_keys},
+    {.also = tab_keys},
+    {.also = escape_keys},
+    {0}};
+static const struct action offers[] = {{"o",
+                                        IN_HELP,
+                                        {"connect your app", "내 앱 연결"},
+                                        .act = press_serve,
+                                        .on = SHOWS_WORLD,
+                                        .here = can_serve,
+                                        .group = KEYS_ANALYZE},
+                                       {0}};
+static const struct listener listener = {
+    .closed = serving_reset, .guards = serving_guards, .takes = serving_asked, .did = serving_did};
+
+const struct screen served_screen = {.name = "served",
+                                     .bytes = sizeof(struct serving),
+                                     .shows = SHOWS_CLOCK | SHOWS_DETAIL | SHOWS_WORK,
+                                     .open = serving_show,
+                                     .row_clicked = press_served_key,
+                                     .back = TO_BELOW,
+                                     .draw = view_served,
+                                     .keys = keys,
+                                     .offers = offers,
+                                     .step = serving_step,
+                                     .panel = serving_panel,
+                                     .enters = serving_open,
+                                     .listener = &listener};

@@ -1,0 +1,13 @@
+/* An app outside, behind real ports. */
+#ifndef LAB_SCREENS_SERVE_SCREEN_H
+#define LAB_SCREENS_SERVE_SCREEN_H
+
+#include "lab/screens/serve/state.h"
+
+extern const struct screen pull_field;
+#define PLACE_SERVED (&served_screen)
+#define FIELD_PULL   (&pull_field)
+
+void view_served(const struct model *model, struct canvas *canvas);
+
+#endif

@@ -1,0 +1,30 @@
+/* What the parts of the screen of `outage serve` share while it is drawn. */
+#ifndef LAB_SCREENS_SERVE_VIEW_H
+#define LAB_SCREENS_SERVE_VIEW_H
+
+#include "lab/app/view/live.h"
+#include "lab/screens/serve/screen.h"
+#include "lab/screens/serve/serving.h"
+
+#define SERVED_SLOW_NS (SECOND_NS / 2) /* A longer wait for a response is shown in red. */
+
+struct served_view {
+    struct stage stage;
+    const struct model *model;
+    const struct serving *serving;
+    enum language language;
+    enum serving_stage phase;
+    bool wiped; /* The Redis process is gone, and its memory with it. */
+    const struct part *app, *store;
+    struct served_keys keys;
+};
+
+/* The app's commands and its acknowledged keys, side by side. */
+void served_lists_draw(struct served_view *view, struct canvas *canvas, struct rect area);
+
+/* The card at the bottom: the guess, the result, or how to connect.  It leaves at least
+ * `list_rows` of `body` to the lists, unless it needs an answer. */
+void served_card_draw(struct served_view *view, struct canvas *canvas, struct rect *body,
+                      int list_rows);
+
+#endif

@@ -1,0 +1,166 @@
+/* The result of `report spof`: the system, and what its clients got while each component was down.
+ */
+#include "lab/screens/spof/screen.h"
+
+#include <string.h>
+
+#include "lab/app/commands/singles.h"
+#include "lab/app/pictures/map.h"
+#include "lab/app/view/live.h"
+
+#define TR(en, ko) tr(stage->model->language, en, ko)
+
+enum { FAULT_COLUMNS = 13, MAX_NAME_COLUMNS = 24, WORDS_BYTES = 500 };
+
+static const char *share_words(struct stage *stage, uint64_t share)
+{
+    return share == SPOF_UNKNOWN ? "-"
+                                 : stage_print(stage, "%u%%", (unsigned)(share / PERCENT_ONE));
+}
+
+static const char *why_words(struct stage *stage, const struct spof *spof,
+                             const struct spof_part *part)
+{
+    char words[WORDS_BYTES] = "";
+    spof_why(&TEXT(words), spof, part, stage->model->language);
+    return stage_print(stage, "%s", words);
+}
+
+static void mark_spof(void *user, struct stage *stage, const struct part *part, struct ui_box *box)
+{
+    const struct spof *spof = singles_of(stage->model)->spof;
+    (void)user;
+    for (uint32_t i = 0; i < spof->count; i++)
+        if (spof->parts[i].spof && strcmp(spof->parts[i].name, part->name) == 0)
+            box->legend = UI_BAD_BOLD("SPOF");
+}
+
+/* A cell that covers several slices shows the worst of them. */
+static void slices_draw(struct canvas *canvas, int row, int column, int columns,
+                        const struct spof_part *part)
+{
+    static const char *const glyphs[] = {[SLICE_QUIET] = UI_LINE("·"),
+                                         [SLICE_WELL] = UI_FLOW("━"),
+                                         [SLICE_SOME] = UI_WARN("╌"),
+                                         [SLICE_NONE] = UI_BAD("×")};
+    for (int i = 0; i < columns; i++) {
+        int worst = SLICE_QUIET;
+        for (int k = i * SPOF_SLICES / columns; k < (i + 1) * SPOF_SLICES / columns; k++)
+            worst = ui_max(worst, part->slices[k]);
+        ui_text(canvas, row, column + i, 0, STYLE_TEXT, glyphs[worst]);
+    }
+}
+
+static void table_draw(struct stage *stage, struct canvas *canvas, struct rect area)
+{
+    const struct spof *spof = singles_of(stage->model)->spof;
+    int count = (int)spof->count, cursor = (int)singles_of(stage->model)->cursor;
+    int names = ui_width(TR("Component", "구성 요소")), end = area.column + area.columns - 2;
+    for (int i = 0; i < count; i++)
+        names = ui_max(names, ui_min(ui_width(spof->parts[i].name), MAX_NAME_COLUMNS));
+    const char *availability =
+        stage_print(stage, TR("Availability, last %d s", "가용성(마지막 %d초)"),
+                    (int)(SPOF_GOES_ON_NS / SECOND_NS));
+    int faults = area.column + 4 + names, shares = faults + FAULT_COLUMNS + ui_width(availability),
+        strip = shares + 8;
+    int slices = area.columns >= 160 ? SPOF_SLICES : ui_min(SPOF_SLICES / 3, end - strip),
+        why = strip + slices + 2;
+    bool explains = end - why >= 36;
+    int visible = ui_min(count, area.rows - 1),
+        first = ui_max(0, ui_min(cursor - visible / 2, count - visible));
+    ui_text(canvas, area.row, area.column + 2, 0, STYLE_MUTED, TR("Component", "구성 요소"));
+    ui_text(canvas, area.row, faults, 0, STYLE_MUTED, TR("Worst fault", "최악의 장애"));
+    ui_right(canvas, area.row, shares, STYLE_MUTED, availability);
+    ui_printf(canvas, area.row, strip, 0, STYLE_MUTED, TR("Requests over %d s", "%d초 동안의 요청"),
+              (int)((spof->settle_ns + SPOF_GOES_ON_NS) / SECOND_NS));
+    ui_text(canvas, area.row, why, 0, STYLE_MUTED, explains ? TR("Result", "결과") : NULL);
+    for (int i = first; i < first + visible; i++) {
+        const struct spof_part *part = &spof->parts[i];
+        int row = area.row + 1 + i - first;
+        enum style style = part->spof ? STYLE_BAD | STYLE_BOLD : STYLE_TEXT;
+        if (i == cursor)
+            ui_selection(canvas, (struct rect){row, area.column, 1, area.columns - 1});
+        ui_text_ellipsis(canvas, row, area.column + 2, area.column + 2 + names, STYLE_STRONG,
+                         part->name);
+        ui_text(canvas, row, faults, 0, STYLE_TEXT,
+                spof_fault_label(part->fault, stage->model->language));
+        ui_right(canvas, row, shares, style,
+                 share_words(stage, spof_shown_availability(spof, part)));
+        ui_text(canvas, row, shares + 2, 0, style, part->spof ? "SPOF" : NULL);
+        slices_draw(canvas, row, strip, slices, part);
+        if (explains)
+            ui_text_ellipsis(canvas, row, why, end, STYLE_TEXT, why_words(stage, spof, part));
+        canvas_spot(canvas, row, area.column, 1, area.columns, spot_row(i - cursor));
+    }
+    ui_scrollbar(canvas, area.row + 1, end + 1, visible, first, visible, count);
+}
+
+/* The selected row in full, with each client's availability if there are several. */
+static const char *selection_words(struct stage *stage, const struct spof *spof,
+                                   const struct spof_part *part)
+{
+    const char *words =
+        stage_print(stage, TR(UI_STRONG("Without %s:") " %s.", UI_STRONG("%s 중단 시:") " %s."),
+                    part->name, why_words(stage, spof, part));
+    if (part->acked_lost > 0)
+        words = stage_print(
+            stage,
+            TR("%s Acknowledged writes lost: " UI_BAD("%s") ".", "%s 유실: " UI_BAD("%s건") "."),
+            words, GROUPED((uint64_t)part->acked_lost));
+    for (uint32_t i = 0; spof->client_count > 1 && i < spof->client_count; i++)
+        words = stage_print(stage, "%s%s %s %s", words, i ? "," : TR(" Availability:", " 가용성:"),
+                            spof->clients[i], share_words(stage, part->answered[i]));
+    return words;
+}
+
+static void summary_draw(struct stage *stage, struct canvas *canvas, struct rect *body)
+{
+    const struct spof *spof = singles_of(stage->model)->spof;
+    char sum[WORDS_BYTES] = "", warning[WORDS_BYTES] = "";
+    spof_sum(&TEXT(sum), spof, stage->model->language);
+    spof_warning(&TEXT(warning), spof, stage->model->language);
+    const char *words = stage_print(
+        stage,
+        TR(UI_STRONG("%s") "\nEach component was killed, frozen and powered off in turn for %d s. "
+                           "Availability "
+                           "is measured over the last %d s of each outage.%s" UI_WARN("%s"),
+           UI_STRONG("%s") "\n구성 요소마다 강제 종료, 프리즈, 전원 차단을 %d초씩 주입했습니다. "
+                           "가용성은 마지막 %d초의 "
+                           "측정값입니다.%s" UI_WARN("%s")),
+        sum, (int)((spof->settle_ns + SPOF_GOES_ON_NS) / SECOND_NS),
+        (int)(SPOF_GOES_ON_NS / SECOND_NS), warning[0] ? "\n" : "", warning);
+    ui_paragraph(canvas, live_take_rows(body, ui_paragraph_rows(body->columns, words) + 1), 0,
+                 STYLE_TEXT, words);
+}
+
+void singles_draw(const struct model *model, struct canvas *canvas)
+{
+    static struct stage shown; /* It is too large for the web page's stack. */
+    struct stage *stage = &shown;
+    const struct spof *spof = singles_of(model)->spof;
+    stage_take(stage, model);
+    struct rect body = live_header(
+        stage, canvas,
+        &(struct live_header){.title = TR("Single points of failure", "단일 장애 지점")});
+    if (!spof)
+        return;
+    summary_draw(stage, canvas, &body);
+    if (singles_of(model)->cursor >= spof->count)
+        return;
+    const char *words = selection_words(stage, spof, &spof->parts[singles_of(model)->cursor]);
+    struct rect foot = live_take_last_rows(&body, 3 + 3 * canvas->large);
+    const struct map_options options = {.selected = model->selected, .edit = mark_spof};
+    int spare = body.rows - 3 - ui_min((int)spof->count, body.rows / 2);
+    int rows = spare >= 4 ? map_height(stage, body.columns, spare, &options) : 0;
+    map_show(stage, canvas, live_take_rows(&body, rows), &options);
+    live_take_rows(&body, rows > 0);
+    struct rect table = live_take_rows(&body, ui_min(body.rows - 1, (int)spof->count + 1));
+    table_draw(stage, canvas, table);
+    foot.row = table.row + table.rows + 1;
+    ui_paragraph(canvas, live_take_rows(&foot, 2 + canvas->large), 0, STYLE_TEXT, words);
+    ui_button(canvas, foot.row + canvas->large, foot.column,
+              &(struct ui_button){.key = "Enter",
+                                  .label = TR("Replay this failure", "이 장애 재현"),
+                                  .primary = true,
+                                  .padded = canvas->large});
+}

@@ -1,0 +1,12 @@
+/* The screen of `report spof`. */
+#ifndef LAB_SCREENS_SPOF_SCREEN_H
+#define LAB_SCREENS_SPOF_SCREEN_H
+
+#include "lab/app/model/screens.h"
+
+extern const struct screen singles_screen;
+#define PLACE_SINGLES (&singles_screen)
+
+void singles_draw(const struct model *model, struct canvas *canvas);
+
+#endif

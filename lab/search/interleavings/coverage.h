@@ -1,0 +1,32 @@
+/* Collects what the orders of a search have exercised, to tell a safe race from an untested one. */
+#ifndef LAB_SEARCH_INTERLEAVINGS_COVERAGE_H
+#define LAB_SEARCH_INTERLEAVINGS_COVERAGE_H
+
+#include "lab/search/interleavings/verdict.h"
+#include "sim/route/definition.h"
+
+/* Zeroed, it is empty. */
+struct race_coverage {
+    struct race_scope scope;
+    struct request_coverage {
+        /* The request's own route and those that it reaches, by their `slot`. */
+        struct route_coverage {
+            char name[NAME_BYTES]; /* It is empty until the route has run. */
+            /* These have a bit for each line. */
+            uint32_t lines, started_lines, writes, effective_writes;
+        } routes[ROUTES_MAX];
+        bool has_started, has_ended_as_intended;
+        struct race_gap failure;
+    } requests[RACE_SIDES];
+    bool has_success, has_conflict, has_effective_conflict, has_private_terms, has_two_processes;
+    struct race_gap local_lock;
+};
+
+void coverage_record_event(struct race_coverage *coverage, const struct race_run *run,
+                           const struct request_event *event);
+/* The order must have its outcome. */
+void coverage_record_order(struct race_coverage *coverage, const struct race_run *run);
+/* Completes `scope` with the gaps that show only after the last order. */
+void coverage_finish(struct race_coverage *coverage, const struct race *race, bool is_complete);
+
+#endif

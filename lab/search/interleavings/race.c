@@ -1,0 +1,340 @@
+/* Plays the moves of a race, and judges the order. See race.h. */
+#include "lab/search/interleavings/race.h"
+
+#include <assert.h>
+#include <string.h>
+
+#include "lab/base/errors.h"
+#include "lab/search/interleavings/request_tracking.h"
+#include "lab/search/interleavings/route_facts.h"
+#include "lab/search/interleavings/stall.h"
+#include "sim/engine/names.h"
+#include "sim/engine/hash.h"
+
+/* This outlasts the defaults of InnoDB's lock timeout (50 s) and of a pool's timeout (30 s). */
+#define STUCK_NS         (120 * SECOND_NS)
+#define ORDER_MAX_EVENTS 2000000
+
+const struct race_move *race_find_move(const struct race *race, char key)
+{
+    for (int i = 0; i < race->move_count; i++)
+        if (race->moves[i].key == key)
+            return &race->moves[i];
+    return NULL;
+}
+
+/* A move may have edited the route, but a request keeps the code with which it started. */
+const struct route_line *race_get_played_line(const struct race_run *run,
+                                              const struct order_step *step)
+{
+    const struct world *world = session_variant(run->race->start, 0)->world;
+    const struct route_definition *code =
+        route_facts_get_code(world, run->race->requests[step->side].route);
+    return &code->lines[step->line < code->line_count ? step->line : 0];
+}
+
+const struct route_step *race_get_played_step(const struct race_run *run,
+                                              const struct order_step *step)
+{
+    const struct route_line *line = race_get_played_line(run, step);
+    return step->in_handler ? &line->handler : &line->step;
+}
+
+bool race_has_played_fault(const struct race_run *run)
+{
+    for (int i = 0; i < run->move_count; i++)
+        if (run->steps[i].side == RACE_NO_SIDE)
+            return true;
+    return false;
+}
+
+uint32_t race_get_user(const struct race *race, int side)
+{
+    const int sender = race->requests[side].is_retry ? 0 : side;
+    return race->requests[sender].client ? (uint32_t)sender + 1 : 0;
+}
+
+static void fail_run(struct race_run *run, const struct error *error, uint32_t line)
+{
+    run->error = *error;
+    run->error.line = line;
+    run->error.column = 1;
+    run->outcome = ORDER_ERROR;
+}
+
+/* --- What is possible ------------------------------------------------------------------------- */
+
+static bool can_run_next_line(const struct race_run *run, int side)
+{
+    enum side_state state = run->sides[side].state;
+    return state == SIDE_READY || (state == SIDE_UNSENT && (!run->race->requests[side].is_retry ||
+                                                            run->sides[0].line_count > 0));
+}
+
+static bool can_make_move(const struct race_run *run, const struct race_move *move)
+{
+    if (strchr(run->order, move->key) ||
+        (move->during != RACE_NO_SIDE &&
+         (!run->sides[move->during].line_count || run->sides[move->during].state == SIDE_ENDED)))
+        return false;
+    return !move->condition ||
+           session_holds_in(run->session, 0, move->condition, &(struct value){0}, &(bool){false});
+}
+
+void race_list_moves(const struct race_run *run, char letters[RACE_CHOICES + 1])
+{
+    int count = 0;
+    for (int side = 0; run->outcome == ORDER_UNFINISHED && side < RACE_SIDES; side++)
+        if (can_run_next_line(run, side))
+            letters[count++] = (char)('a' + side);
+    for (int i = 0; run->outcome == ORDER_UNFINISHED && i < run->race->move_count; i++)
+        if (can_make_move(run, &run->race->moves[i]))
+            letters[count++] = run->race->moves[i].key;
+    if (run->outcome == ORDER_UNFINISHED && stall_find_deadline(run))
+        letters[count++] = RACE_STALL;
+    letters[count] = 0;
+}
+
+bool race_allows_move(const struct race_run *run, char letter)
+{
+    char letters[RACE_CHOICES + 1];
+    race_list_moves(run, letters);
+    return letter && strchr(letters, letter);
+}
+
+/* --- The outcome ------------------------------------------------------------------------------ */
+
+static bool is_any_request_waiting(const struct race_run *run)
+{
+    return run->sides[0].step >= 0 || run->sides[1].step >= 0;
+}
+
+bool race_has_harmless_deadlock(const struct race_run *run)
+{
+    return run->outcome == ORDER_DEADLOCK && run->met_deadlock && !run->met_timeout_deadlock &&
+           !run->broken && !is_any_request_waiting(run);
+}
+
+static void check_invariants(struct race_run *run)
+{
+    for (int i = 0; i < run->race->invariant_count; i++) {
+        const struct race_invariant *invariant = &run->race->invariants[i];
+        struct error error;
+        struct value found;
+        bool known = false;
+        if (!session_holds_in(run->session, 0, invariant->condition, &found, &known))
+            run->broken |= 1u << i;
+        if (known)
+            continue;
+        if (session_holds(run->session, invariant->condition, &known, &found, &error))
+            error_set(&error, ERROR_RACE_NO_VALUE, 0, invariant->condition);
+        fail_run(run, &error, invariant->line);
+    }
+}
+
+/* A request that a deadlock has ended leaves its work undone, which may break an invariant too. If
+ * the request went on instead, a broken invariant is the worse news. */
+static enum order_outcome classify_finished_order(const struct race_run *run)
+{
+    bool is_fatal = is_any_request_waiting(run), has_success = false;
+    for (int i = 0; i < RACE_SIDES; i++) {
+        const struct race_side *side = &run->sides[i];
+        is_fatal |= name_lookup(race_get_world(run), side->outcome) == NAME_DEADLOCK ||
+                    (side->has_failed && side->has_timed_out_in_deadlock);
+        has_success |= race_has_request_succeeded(run, i);
+    }
+    if (run->broken && !is_fatal)
+        return ORDER_BROKEN;
+    if (is_fatal || run->met_deadlock || run->met_timeout_deadlock)
+        return ORDER_DEADLOCK;
+    return has_success || race_has_played_fault(run) ? ORDER_SAFE : ORDER_INCONCLUSIVE;
+}
+
+static void decide_execution_order_outcome(struct race_run *run)
+{
+    assert(run->outcome == ORDER_UNFINISHED);
+    struct world *world = race_get_world(run);
+    const struct race_side sides[RACE_SIDES] = {run->sides[0], run->sides[1]};
+    for (int i = 0; i < RACE_SIDES; i++) {
+        hold_stop_step_mode(world, run->race->requests[i].route);
+        run->sides[i].state = SIDE_ENDED;
+    }
+    race_advance_time(run, run->race->settle_ns);
+    memcpy(run->sides, sides, sizeof sides);
+    if (run->outcome != ORDER_ERROR)
+        check_invariants(run);
+    /* An invariant such as `stock.sum == 8` assumes that both requests do their work.  If one gave
+     * up, the other ran alone, and nothing raced. */
+    run->is_excused = run->broken && stall_find_request_that_gave_up(run) != RACE_NO_SIDE;
+    if (run->is_excused)
+        run->broken = 0;
+    if (run->outcome != ORDER_ERROR)
+        run->outcome = classify_finished_order(run);
+}
+
+static bool has_line_to_run(const struct race_run *run)
+{
+    return can_run_next_line(run, 0) || can_run_next_line(run, 1);
+}
+
+/* Letting the time pass is then the learner's move, because it shows what the wait is for. */
+static bool has_wait_move_available(const struct race_run *run)
+{
+    for (int i = 0; is_any_request_waiting(run) && i < run->race->move_count; i++)
+        if (run->race->moves[i].wait_ns && can_make_move(run, &run->race->moves[i]))
+            return true;
+    return false;
+}
+
+/* Only time can end a wait for which nobody has a line left: a deadlock check, a timeout, a lease,
+ * or the start of a consumer. */
+static void wait_until_move_possible(struct race_run *run)
+{
+    while (!has_line_to_run(run) && !has_wait_move_available(run)) {
+        bool is_expected =
+            run->sides[0].state == SIDE_ARRIVING || run->sides[1].state == SIDE_ARRIVING;
+        uint64_t max_ns = is_any_request_waiting(run) ? STUCK_NS
+                          : is_expected               ? run->race->settle_ns
+                                                      : 0;
+        if (!race_wait_for_state_change(run, max_ns))
+            return;
+    }
+}
+
+/* The line of the move comes first, so that the lines that it has released follow it. */
+static void record_finished_steps(struct race_run *run, const int pending[RACE_SIDES], int mover)
+{
+    for (int i = 0; i < RACE_SIDES; i++) {
+        int side = mover == 1 ? !i : i;
+        if (pending[side] >= 0 && run->sides[side].step < 0)
+            race_finish_step(run, pending[side]);
+    }
+}
+
+static void finish_move(struct race_run *run, int mover, uint64_t wait_ns)
+{
+    const int pending[RACE_SIDES] = {run->sides[0].step, run->sides[1].step};
+    if (wait_ns)
+        race_advance_time(run, wait_ns);
+    race_wait_until_idle(run);
+    if (mover != RACE_NO_SIDE && run->sides[mover].step >= 0)
+        run->steps[run->sides[mover].step].has_waited = true;
+    wait_until_move_possible(run);
+    record_finished_steps(run, pending, mover);
+    if (run->outcome != ORDER_UNFINISHED)
+        return;
+    if (!has_line_to_run(run) && !has_wait_move_available(run))
+        decide_execution_order_outcome(run);
+    else if (run->move_count == ORDER_MAX_MOVES)
+        run->outcome = ORDER_TOO_LONG;
+}
+
+/* --- Playing ---------------------------------------------------------------------------------- */
+
+void race_run_open(struct race_run *run, const struct race *race)
+{
+    const struct session_options options = {.spare = run->session,
+                                            .file = session_file(race->start),
+                                            .events_max =
+                                                session_events(race->start) + ORDER_MAX_EVENTS};
+    *run = (struct race_run){.race = race, .watch = {.listener = race_record_event, .user = run}};
+    for (int i = 0; i < RACE_SIDES; i++)
+        run->sides[i] = (struct race_side){
+            .state = race->requests[i].client ? SIDE_UNSENT : SIDE_ARRIVING, .step = -1};
+    run->session = session_copy(race->start, 0, &options, &run->error);
+    if (!run->session) {
+        run->outcome = ORDER_ERROR;
+        return;
+    }
+    race_get_world(run)->outside->watch = &run->watch;
+    if (!race->requests[0].client || !race->requests[1].client)
+        finish_move(run, RACE_NO_SIDE, 0);
+}
+
+void race_run_close(struct race_run *run)
+{
+    session_close(run->session);
+    run->session = NULL;
+}
+
+static void start_request_line(struct race_run *run, int index, struct order_step *step)
+{
+    struct race_side *side = &run->sides[index];
+    char line[COMMAND_BYTES] = "";
+    struct error error;
+    assert(side->state == SIDE_READY || side->state == SIDE_UNSENT);
+    assert(side->step < 0);
+    step->line = side->run.origin.line;
+    step->iteration = side->run.origin.iteration;
+    step->in_handler = side->run.in_handler;
+    side->step = run->move_count - 1;
+    side->line_count++;
+    if (side->state == SIDE_READY) {
+        hold_release_run(race_get_world(run), &side->run);
+    } else {
+        side->sent_ns = session_now(run->session);
+        text_printf(&TEXT(line), "rush %s 1 within 1us",
+                    component_at(race_get_world(run), run->race->requests[index].client)->name);
+        if (!session_line(run->session, line, &error))
+            fail_run(run, &error, 0);
+    }
+    side->state = SIDE_BUSY;
+}
+
+static void run_move_commands(struct race_run *run, const struct race_move *move)
+{
+    for (const char *at = move->commands; *at; at += strcspn(at, "\n") + 1) {
+        char line[sizeof move->commands] = "";
+        struct error error;
+        text_add_bytes(&TEXT(line), at, strcspn(at, "\n"));
+        if (!session_line(run->session, line, &error)) {
+            fail_run(run, &error, move->line);
+            return;
+        }
+    }
+}
+
+void race_play_move(struct race_run *run, char letter)
+{
+    const struct race_move *move = race_find_move(run->race, letter);
+    int side = race_get_request_index(letter);
+    assert(race_allows_move(run, letter));
+    assert(run->move_count < ORDER_MAX_MOVES);
+    struct order_step *step = &run->steps[run->move_count];
+    uint64_t wait_ns = move ? move->wait_ns : 0;
+    *step = (struct order_step){
+        .side = side, .status = side == RACE_NO_SIDE ? ORDER_STEP_DONE : ORDER_STEP_UNDER_WAY};
+    if (letter == RACE_STALL) {
+        step->stall = *stall_find_deadline(run);
+        wait_ns = step->stall.time_ns - session_now(run->session);
+    }
+    run->order[run->move_count++] = letter;
+    if (side == RACE_NO_SIDE)
+        race_finish_step(run, run->move_count - 1);
+    else
+        start_request_line(run, side, step);
+    if (move)
+        run_move_commands(run, move);
+    finish_move(run, side, wait_ns);
+}
+
+int race_play_execution_order(struct race_run *run, const char *order)
+{
+    int count = 0;
+    for (; race_allows_move(run, order[count]); count++)
+        race_play_move(run, order[count]);
+    return count;
+}
+
+uint64_t race_hash_execution_order(const struct race_run *run)
+{
+    uint64_t hash = hash_add_bytes(HASH_START, &run->outcome, sizeof run->outcome);
+    for (int i = 0; i < run->finished_count; i++) {
+        const struct order_step *step = &run->steps[run->finished[i]];
+        const int64_t facts[] = {run->order[run->finished[i]], step->line, step->status,
+                                 step->has_result, step->result};
+        hash = hash_add_bytes(hash, facts, sizeof facts);
+        hash = hash_add_bytes(hash, step->error, strlen(step->error));
+    }
+    return hash;
+}

@@ -1,0 +1,139 @@
+/* Tracks the deadlines of a race's locks. See stall.h. */
+#include "lab/search/interleavings/stall.h"
+
+#include "lab/search/interleavings/route_facts.h"
+#include "sim/engine/names.h"
+
+#define STALLS_MAX   3 /* In one order, which is enough for a wait and both leases. */
+#define STALL_MAX_NS (3600 * SECOND_NS)
+
+/* A `set ... nx` with a TTL is a hand-written lock if the route deletes the key later.  Returns
+ * that line, or 0.  Without one, the key is a marker or a cached value. */
+static unsigned find_release_of_key(const struct route_definition *code, unsigned line)
+{
+    const struct route_step *set = &code->lines[line].step;
+    if (set->type != STEP_SET || (set->flags & STEP_NX) == 0 || !step_has(set, OPTION_TTL))
+        return 0;
+    for (unsigned i = code->line_count - 1; i > line; i--)
+        if (code->lines[i].step.type == STEP_DEL && code->lines[i].step.name == set->name)
+            return i;
+    return 0;
+}
+
+void stall_record_event(struct race_run *run, int side, const struct request_event *event)
+{
+    const struct world *world = race_get_world(run);
+    if (!event->definition || event->kind < REQUEST_STEP_STARTED ||
+        event->kind > REQUEST_STEP_FAILED || (event->flags & REQUEST_EVENT_CAUGHT) != 0)
+        return;
+    const struct route_definition *code = route_definition_at(world, event->definition);
+    const unsigned line = event->origin.line;
+    const struct route_step *step = &code->lines[line].step;
+    struct lock_deadline *deadlines = run->sides[side].deadlines;
+    if (step->type == STEP_UNLOCK)
+        deadlines[step->partner].time_ns = 0;
+    struct lock_deadline deadline = {.side = side, .move_count = run->move_count};
+    if (step->type == STEP_DEL)
+        deadlines[line].time_ns = 0;
+    if (event->kind == REQUEST_STEP_DONE && event->value != 0 && find_release_of_key(code, line)) {
+        /* Redis counts a TTL in whole milliseconds, and `jitter` can lengthen it. */
+        const uint64_t ttl_ns = step->options[OPTION_TTL];
+        deadline.time_ns =
+            world->now_ns + ttl_ns + (step_has(step, OPTION_JITTER) ? ttl_ns : MS_NS);
+        deadline.is_lease = true;
+        deadlines[find_release_of_key(code, line)] = deadline;
+    }
+    if (step->type != STEP_LOCK)
+        return;
+    /* A request that polls notices the end of its wait only at its next attempt. */
+    if (event->kind == REQUEST_STEP_STARTED && step_option(step, OPTION_WAIT, 0) != 0)
+        deadline.time_ns =
+            world->now_ns + step->options[OPTION_WAIT] + step_option(step, OPTION_POLL, 0);
+    if (event->kind == REQUEST_STEP_DONE && step_has(step, OPTION_LEASE)) {
+        deadline.time_ns = world->now_ns + step->options[OPTION_LEASE];
+        deadline.is_lease = true;
+    }
+    deadlines[line] = deadline;
+}
+
+/* An expired lease changes nothing unless the other request can still take a lock. */
+static bool may_still_lock(const struct race_run *run, int side)
+{
+    const struct route_definition *code =
+        route_facts_get_code(race_get_world(run), run->race->requests[side].route);
+    bool may_repeat = false;
+    for (unsigned i = 0; run->sides[side].state != SIDE_ENDED && i < code->line_count; i++) {
+        const struct route_step *step = &code->lines[i].step;
+        may_repeat |= step_has(step, OPTION_RETRY);
+        if ((step->type == STEP_LOCK || (step->flags & STEP_NX) != 0) &&
+            (may_repeat || i >= run->sides[side].run.origin.line))
+            return true;
+    }
+    return false;
+}
+
+static int count_stalls(const struct race_run *run)
+{
+    int count = 0;
+    for (int i = 0; i < run->move_count; i++)
+        count += run->order[i] == RACE_STALL;
+    return count;
+}
+
+const struct lock_deadline *stall_find_deadline(const struct race_run *run)
+{
+    const struct lock_deadline *first = NULL;
+    if (run->race->has_no_stalls || count_stalls(run) == STALLS_MAX)
+        return NULL;
+    const uint64_t now_ns = session_now(run->session);
+    for (int side = 0; side < RACE_SIDES; side++) {
+        for (unsigned i = 0; run->sides[side].state != SIDE_ENDED && i < ROUTE_LINES_MAX; i++) {
+            const struct lock_deadline *deadline = &run->sides[side].deadlines[i];
+            if (deadline->time_ns > now_ns && deadline->time_ns <= now_ns + STALL_MAX_NS &&
+                (!first || deadline->time_ns < first->time_ns) &&
+                (!deadline->is_lease || may_still_lock(run, !side)))
+                first = deadline;
+        }
+    }
+    return first;
+}
+
+bool stall_is_redundant(const struct race_run *run)
+{
+    return stall_find_deadline(run)->move_count < run->move_count &&
+           run->steps[run->move_count - 1].side != RACE_NO_SIDE;
+}
+
+static bool has_timed_out_in_stall(const struct race_run *run, const struct order_step *step)
+{
+    return step->status == ORDER_STEP_FAILED && run->order[step->ended_at] == RACE_STALL &&
+           name_lookup(race_get_world(run), step->error) == NAME_LOCK_TIMEOUT;
+}
+
+static bool has_given_up(const struct race_run *run, int side)
+{
+    bool has_timed_out = false, has_uncommitted_writes = false;
+    int depth = 0;
+    for (const struct order_step *step = run->steps; step < run->steps + run->move_count; step++) {
+        if (step->side != side || step->status == ORDER_STEP_SKIPPED)
+            continue;
+        const struct route_step *source = race_get_played_step(run, step);
+        const bool writes = route_facts_may_write(source);
+        if ((writes && !(step_is_sql(source) && depth > 0)) ||
+            (has_timed_out && (writes || step_has_trait(source->type, TRAIT_READS))) ||
+            (source->type == STEP_COMMIT && !step->is_rollback && has_uncommitted_writes))
+            return false;
+        has_timed_out |= has_timed_out_in_stall(run, step);
+        depth += (source->type == STEP_BEGIN) - (source->type == STEP_COMMIT);
+        has_uncommitted_writes = (has_uncommitted_writes || writes) && depth > 0;
+    }
+    return has_timed_out && run->sides[side].state == SIDE_ENDED;
+}
+
+int stall_find_request_that_gave_up(const struct race_run *run)
+{
+    for (int side = 0; side < RACE_SIDES; side++)
+        if (has_given_up(run, side))
+            return side;
+    return RACE_NO_SIDE;
+}

@@ -1,0 +1,20 @@
+/*
+ * A stall: time passes between two lines, as it does during a GC pause or a slow query, until a
+ * lock's `wait=` runs out or its fixed `lease=` expires.
+ */
+#ifndef LAB_SEARCH_INTERLEAVINGS_STALL_H
+#define LAB_SEARCH_INTERLEAVINGS_STALL_H
+
+#include "lab/search/interleavings/race.h"
+
+void stall_record_event(struct race_run *run, int side, const struct request_event *event);
+/* Returns the earliest deadline that a stall could reach now, or NULL if no stall is possible. */
+const struct lock_deadline *stall_find_deadline(const struct race_run *run);
+/* Returns true if the same stall was possible before the last line.  The earlier one allows every
+ * order that this one does, so a search can leave this one out. */
+bool stall_is_redundant(const struct race_run *run);
+/* Returns the request whose wait for a lock ran out in a stall, and that then ended without leaving
+ * any change, or RACE_NO_SIDE. */
+int stall_find_request_that_gave_up(const struct race_run *run);
+
+#endif

@@ -1,0 +1,23 @@
+/* Finds the gap between the highest load that passes and the lowest load that fails. */
+#ifndef LAB_SEARCH_LIMIT_BISECTION_H
+#define LAB_SEARCH_LIMIT_BISECTION_H
+
+#include "lab/search/limit/step.h"
+
+#define GAP_PERCENT 4
+
+struct gap {
+    uint64_t low, high; /* Either is 0 until a run has passed or failed. */
+    const struct limit_verdict *held, *broke;
+    uint64_t first_low, first_high; /* The bounds at which the bisection began. */
+    uint64_t estimate;              /* The limit that a failed run suggests, or 0. */
+    unsigned aimed_runs;            /* So many more runs follow the estimate. */
+};
+
+/* Returns the load to try next, or 0 if the gap is as small as it will be. */
+uint64_t bisection_choose_next_load(const struct gap *gap, uint64_t start, uint64_t max);
+/* Moves one of the bounds to `load`.  `verdict` is NULL for a pass that is only assumed. */
+void bisection_record_load_verdict(struct gap *gap, uint64_t load,
+                                   const struct limit_verdict *verdict);
+
+#endif

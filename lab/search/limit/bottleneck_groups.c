@@ -1,0 +1,336 @@
+/* The settings of one world that can be walls, twins together; and which of them a step saw full.
+ */
+#include "lab/search/limit/bottleneck_table.h"
+
+#include "sim/machine/machine.h"
+#include "sim/net/sql.h"
+#include "sim/server/http/calls.h"
+#include "sim/saturation.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define ALL_PORTS        "1024 65535"
+#define AUTO_CONNECTIONS "50"
+
+_Static_assert(sizeof(struct wall_signs) <= LIMIT_NOTES_BYTES, "they are a step's notes");
+
+/* --- twins ------------------------------------------------------------------------------------ */
+
+static uint64_t mixed(uint64_t hash, uint64_t number)
+{
+    hash = (hash ^ number) * 0x9e3779b97f4a7c15u;
+    return hash ^ hash >> 29;
+}
+
+static bool has_caller(const struct world *world, uint32_t target)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
+        const struct kind *kind = component_kind(world, id);
+        for (uint32_t i = 0, to; kind->leads_to && (to = kind->leads_to(world, id, i)) != 0; i++)
+            if (to == target)
+                return true;
+    }
+    return false;
+}
+
+/* Twins are of one kind and have the same settings, but for whom they join. */
+static uint64_t likeness_of(const struct world *world, uint32_t id)
+{
+    const struct kind *kind = component_kind(world, id);
+    uint64_t hash = mixed(1, component_at(world, id)->kind);
+    if (kind->role == ROLE_USER)
+        return mixed(hash, id);
+    /* An idle server or database is no twin of a busy one. */
+    if (component_at(world, id)->kind == KIND_SERVER ||
+        sql_is_database(component_at(world, id)->kind))
+        hash = mixed(hash, has_caller(world, id));
+    for (unsigned i = 0; kind->process && i < kind->parameter_count; i++) {
+        char words[256];
+        struct text text = TEXT_CLEARED(words);
+        if (strcmp(kind->parameters[i].name, "join") != 0)
+            parameter_add(&text, world, &kind->parameters[i], parameter_get(world, id, i));
+        for (size_t k = 0; k <= text.used; k++)
+            hash = mixed(hash, (unsigned char)words[k]);
+    }
+    return hash;
+}
+
+/* Machines are twins when what runs on them is; one on which nothing runs is left out. */
+static bool likeness_take(struct wall_groups *groups)
+{
+    const struct world *world = groups->world;
+    uint32_t last = 0;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
+        last = id > last ? id : last;
+    groups->likeness = calloc(last + 1u, sizeof *groups->likeness);
+    for (uint32_t id = 0; groups->likeness && (id = component_next(world, id, KIND_NONE)) != 0;) {
+        const struct component *part = component_at(world, id);
+        bool is_process = component_is_process(world, id);
+        if (part->kind == KIND_MACHINE || (is_process && !part->up))
+            continue;
+        groups->likeness[id] = part->kind == KIND_LINK ? id : likeness_of(world, id);
+        if (is_process)
+            groups->likeness[part->machine] += groups->likeness[id];
+    }
+    return groups->likeness != NULL;
+}
+
+/* --- values ----------------------------------------------------------------------------------- */
+
+/* As it is with the changes so far.  False: the part has no such setting. */
+static bool value_now(const struct wall_groups *groups, uint32_t id, const char *key,
+                      struct text *to)
+{
+    const struct kind *kind = component_kind(groups->world, id);
+    int row = parameter_find(kind, key);
+    text_clear(to);
+    if (row < 0)
+        return false;
+    for (uint32_t i = groups->before ? groups->before->count : 0; i-- > 0;) {
+        const struct limit_change *change = &groups->before->list[i];
+        if (strcmp(change->part, component_at(groups->world, id)->name) == 0 &&
+            parameter_find(kind, change->key) == row) {
+            text_add(to, change->value);
+            return true;
+        }
+    }
+    uint64_t value = parameter_get(groups->world, id, (unsigned)row);
+    if (kind == &server_kind) {
+        const uint64_t cores =
+            parameter_get(groups->world, component_at(groups->world, id)->machine, MACHINE_CORES);
+        if (row == SERVER_LOOPS)
+            value = server_loop_count(value, cores);
+        else if (row == SERVER_INBOUND_THREADS || row == SERVER_OUTBOUND_THREADS)
+            value = server_stomp_thread_count(value, cores);
+    }
+    parameter_add(to, groups->world, &kind->parameters[row], value);
+    return !to->cut;
+}
+
+/* Each item of a list is raised.  False: it is off, or has no limit. */
+static bool more_add(struct text *to, const struct wall_row *row, const struct parameter *setting,
+                     const char *was, uint64_t least)
+{
+    char item[32];
+    while (text_list_next(&was, item, sizeof item)) {
+        struct error error;
+        uint64_t number;
+        if (!value_parse(item, setting->unit, setting->named, &number, &error) || number == 0 ||
+            number > setting->maximum)
+            return false;
+        number = number * row->times / row->over;
+        number = number < least ? least : number;
+        text_add(to, to->used != 0 ? "," : "");
+        value_add_exact(to, number < setting->maximum ? number : setting->maximum, setting->unit,
+                        setting->named);
+    }
+    return !to->cut;
+}
+
+/* Of a text such as "rate=10r/s burst=20", each number that begins a value is raised. */
+static void numbers_raise(struct text *to, const struct wall_row *row, const char *was)
+{
+    for (const char *at = was; *at;) {
+        char *end;
+        if (*at < '0' || *at > '9' || (at != was && at[-1] != '=')) {
+            text_add_char(to, *at++);
+            continue;
+        }
+        text_add_u64(to, strtoull(at, &end, 10) * row->times / row->over);
+        at = end;
+    }
+}
+
+/* To give calls_connections must not make the pool of a database smaller. */
+static uint64_t least_of(const struct wall_groups *groups, const struct wall_row *row, uint32_t id)
+{
+    char size[32];
+    struct text text = TEXT(size);
+    const struct kind *kind = component_kind(groups->world, id);
+    if (strcmp(row->key, "calls_connections") != 0 ||
+        parameter_is_written(groups->world, id, (unsigned)parameter_find(kind, row->key)) ||
+        !wall_has_pool(groups->world, id) || !value_now(groups, id, "maximumPoolSize", &text))
+        return 0;
+    return 2 * strtoull(size, NULL, 10);
+}
+
+/* False: in this part it is no wall, or there is no more of it. */
+static bool group_take(const struct wall_groups *groups, const struct wall_row *row, uint32_t id,
+                       struct wall_group *group)
+{
+    const struct world *world = groups->world;
+    const struct kind *kind = component_kind(world, id);
+    struct text was = TEXT(group->was), value = TEXT(group->value);
+    *group = (struct wall_group){.row = row, .first = id, .likeness = groups->likeness[id]};
+    if (group->likeness == 0 || !value_now(groups, id, row->key, &was) ||
+        (row->counts && !row->counts(world, id)))
+        return false;
+    int place = parameter_find(kind, row->key);
+    if (strcmp(component_at(world, id)->name, groups->raised->part) == 0 &&
+        parameter_find(kind, groups->raised->key) == place)
+        return false;
+    if (wall_is_generator(group) && strcmp(group->was, "auto") == 0) {
+        text_clear(&was);
+        text_add(&was, AUTO_CONNECTIONS);
+    }
+    if (strcmp(row->key, "ip_local_port_range") == 0)
+        text_add(&value, ALL_PORTS);
+    else if (kind->parameters[place].unit == UNIT_TEXT)
+        numbers_raise(&value, row, group->was);
+    else if (!more_add(&value, row, &kind->parameters[place], group->was,
+                       least_of(groups, row, id)))
+        return false;
+    return strcmp(group->was, group->value) != 0;
+}
+
+/* --- groups ----------------------------------------------------------------------------------- */
+
+bool wall_is_generator(const struct wall_group *group)
+{
+    return group->row->kind == KIND_CLIENT;
+}
+
+static bool are_twins(const struct wall_group *a, const struct wall_group *b)
+{
+    return a->row == b->row && a->likeness == b->likeness && strcmp(a->was, b->was) == 0;
+}
+
+static void row_take(struct wall_groups *groups, const struct wall_row *row)
+{
+    const uint32_t begin = groups->count;
+    for (uint32_t id = 0; groups->count < WALL_GROUPS_MAX &&
+                          (id = component_next(groups->world, id, row->kind)) != 0;) {
+        struct wall_group *group = &groups->list[groups->count];
+        bool is_new = group_take(groups, row, id, group);
+        for (uint32_t i = begin; is_new && i < groups->count; i++)
+            is_new = !are_twins(&groups->list[i], group);
+        groups->count += is_new;
+    }
+}
+
+struct wall_groups *wall_groups_open(struct limit_bench *bench, const struct limit_changes *before)
+{
+    struct wall_groups *groups = calloc(1, sizeof *groups);
+    if (groups == NULL)
+        return NULL;
+    groups->world = limit_bench_world(bench);
+    groups->raised = limit_bench_raised(bench);
+    groups->before = before;
+    if (!likeness_take(groups)) {
+        free(groups);
+        return NULL;
+    }
+    for (const struct wall_row *row = wall_rows; row->key; row++)
+        if (row->times != 0)
+            row_take(groups, row);
+    return groups;
+}
+
+void wall_groups_close(struct wall_groups *groups)
+{
+    if (groups)
+        free(groups->likeness);
+    free(groups);
+}
+
+static bool signs_have(const struct wall_signs *signs, struct wall_sign sign)
+{
+    for (uint32_t i = 0; i < signs->count; i++)
+        if (signs->list[i].part == sign.part && signs->list[i].row == sign.row)
+            return true;
+    return false;
+}
+
+static bool is_saturated(const struct wall_signs *signs, const struct wall_group *group,
+                         uint32_t id)
+{
+    return signs_have(signs, (struct wall_sign){id, (uint32_t)(group->row - wall_rows)});
+}
+
+uint32_t wall_group_next(const struct wall_groups *groups, const struct wall_group *group,
+                         uint32_t id)
+{
+    struct wall_group other;
+    if (id == 0)
+        return group->first;
+    while ((id = component_next(groups->world, id, group->row->kind)) != 0)
+        if (groups->likeness[id] == group->likeness && group_take(groups, group->row, id, &other) &&
+            are_twins(group, &other) && (!group->only || is_saturated(group->only, group, id)))
+            break;
+    return id;
+}
+
+static void words_put(char *to, size_t bytes, const char *words)
+{
+    struct text text = {.at = to, .bytes = bytes};
+    memset(to, 0, bytes);
+    text_add(&text, words);
+}
+
+bool wall_group_add(const struct wall_groups *groups, const struct wall_group *group,
+                    struct limit_changes *to)
+{
+    uint32_t count = to->count;
+    for (uint32_t id = 0; (id = wall_group_next(groups, group, id)) != 0; count++) {
+        if (count == LIMIT_CHANGES_MAX)
+            return false;
+        struct limit_change *change = &to->list[count];
+        words_put(change->part, sizeof change->part, component_at(groups->world, id)->name);
+        words_put(change->key, sizeof change->key, group->row->key);
+        words_put(change->value, sizeof change->value, group->value);
+        words_put(change->was, sizeof change->was, group->was);
+    }
+    to->count = count;
+    return true;
+}
+
+/* --- what is full ----------------------------------------------------------------------------- */
+
+static void sight_note(struct wall_signs *signs, const struct world *world, uint32_t id,
+                       const char *setting)
+{
+    for (const struct wall_row *row = wall_rows; row->key; row++) {
+        if (row->hint == HINT_NONE || strcmp(row->sign ? row->sign : row->key, setting) != 0)
+            continue;
+        struct wall_sign sign = {row->kind == KIND_MACHINE ? component_at(world, id)->machine : id,
+                                 (uint32_t)(row - wall_rows)};
+        if (signs->count < sizeof signs->list / sizeof *signs->list && !signs_have(signs, sign))
+            signs->list[signs->count++] = sign;
+    }
+}
+
+void wall_signs_look(struct session *session, uint64_t counted_ns, void *notes)
+{
+    const struct world *world = session_variant(session, 0)->world;
+    struct wall_sight sights[WALL_SIGHTS_MOST];
+    for (uint32_t id = 0; counted_ns != 0 && (id = component_next(world, id, KIND_NONE)) != 0;)
+        for (unsigned i = 0, count = walls_of_part(world, id, sights); i < count; i++)
+            if (sights[i].full || sights[i].refused != 0)
+                sight_note(notes, world, id, sights[i].setting);
+}
+
+bool wall_group_narrow(const struct wall_groups *groups, struct wall_group *group,
+                       const struct wall_signs *signs)
+{
+    uint32_t first = 0, idle = 0;
+    for (uint32_t id = 0; (id = wall_group_next(groups, group, id)) != 0;)
+        if (!is_saturated(signs, group, id))
+            idle++;
+        else if (first == 0)
+            first = id;
+    if (first == 0 || idle == 0)
+        return false;
+    group->first = first;
+    group->only = signs;
+    return true;
+}
+
+bool wall_signs_show(const struct wall_signs *signs, const struct wall_groups *groups,
+                     const struct wall_group *group)
+{
+    for (uint32_t id = 0; (id = wall_group_next(groups, group, id)) != 0;)
+        if (is_saturated(signs, group, id))
+            return true;
+    return false;
+}

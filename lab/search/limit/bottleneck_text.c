@@ -1,0 +1,166 @@
+/* Names a bottleneck: "the thread pool of chat (maxThreads=200)". */
+#include "lab/search/limit/bottleneck_table.h"
+
+#include "sim/saturation.h"
+
+#include <string.h>
+
+#define NAMES_SAID 3
+
+/* The first of some parts, and how many they are. */
+struct some {
+    uint32_t first[NAMES_SAID], count;
+};
+
+static void some_add(struct some *some, uint32_t id)
+{
+    if (some->count < NAMES_SAID)
+        some->first[some->count] = id;
+    some->count++;
+}
+
+static void names_add(struct text *text, const struct world *world, const struct some *some,
+                      enum language language)
+{
+    const bool ko = language == LANGUAGE_KO;
+    const uint32_t said = some->count <= NAMES_SAID ? some->count : 1;
+    for (uint32_t i = 0; i < said; i++) {
+        text_add(text, i == 0 ? "" : ko || i + 1 < said ? ", " : " and ");
+        text_add(text, component_at(world, some->first[i])->name);
+    }
+    if (said == some->count)
+        return;
+    text_printf(text, tr(language, " and %s others", " 외 %s개"), GROUPED(some->count - said));
+}
+
+/* Screens name a host's resources after its process, so a bottleneck on a host names both. */
+static struct some processes_on(const struct world *world, const struct some *hosts)
+{
+    struct some processes = {0};
+    for (uint32_t id = 0;
+         hosts->count <= NAMES_SAID && (id = component_next(world, id, KIND_NONE));)
+        for (uint32_t i = 0; i < hosts->count; i++)
+            if (component_is_process(world, id) &&
+                component_at(world, id)->machine == hosts->first[i])
+                some_add(&processes, id);
+    return processes.count == hosts->count ? processes : (struct some){0};
+}
+
+/* Appends "CPU on web-1 (cores=2)".  A phrase that does not fit is left out whole. */
+static void clause_add(struct limit_wall *wall, const struct world *world,
+                       const struct wall_row *row, const struct some *some, const char *was)
+{
+    for (enum language language = 0; language < LANGUAGES; language++) {
+        char names[2 * NAMES_SAID * (NAME_BYTES + 8)] = "", *words = wall->words[language];
+        const size_t used = strlen(words);
+        struct text text = {.at = words, .bytes = sizeof wall->words[0], .used = used};
+        const char *quote = strchr(was, ' ') && was[0] != '"' ? "\"" : "";
+        const struct some processes = *was ? processes_on(world, some) : (struct some){0};
+        struct text subject = TEXT(names);
+        if (processes.count && language == LANGUAGE_KO) {
+            names_add(&subject, world, &processes, language);
+            text_add(&subject, " 호스트(");
+        }
+        names_add(&subject, world, some, language);
+        text_add(&subject, processes.count ? tr(language, "", ")") : "");
+        text_add(&text, used ? tr(language, ", and ", " 및 ") : "");
+        TEXT_TEMPLATE(&text, row->words[language], names);
+        if (*was) {
+            text_printf(&text, tr(language, " (%s=%s%s%s", "(%s=%s%s%s"), row->key, quote, was,
+                        quote);
+            if (processes.count && language == LANGUAGE_EN) {
+                text_add(&text, "; hosting ");
+                names_add(&text, world, &processes, language);
+            }
+            text_add_char(&text, ')');
+        }
+        if (text.cut)
+            words[used] = '\0';
+    }
+}
+
+/* The parts that show a row's sign; of a machine, only those on it (0: any). */
+static struct some some_showing(const struct world *world, const struct wall_signs *signs,
+                                const struct wall_row *row, uint32_t machine)
+{
+    struct some some = {0};
+    for (const struct wall_sign *sign = signs->list; sign < signs->list + signs->count; sign++)
+        if (&wall_rows[sign->row] == row &&
+            (machine == 0 || component_at(world, sign->part)->machine == machine))
+            some_add(&some, sign->part);
+    return some;
+}
+
+static void group_say(struct limit_wall *wall, const struct wall_groups *groups,
+                      const struct wall_group *group)
+{
+    struct some some = {0};
+    for (uint32_t id = 0; (id = wall_group_next(groups, group, id)) != 0;)
+        some_add(&some, id);
+    clause_add(wall, groups->world, group->row, &some, group->was);
+}
+
+/* A faster disk or CPU shortens the time for which a lock is held, but the lock is the cause. */
+static void contention_say(struct limit_wall *wall, const struct wall_groups *groups,
+                           const struct wall_signs *signs, const char *lock, uint32_t machine)
+{
+    const struct wall_row *row = wall_rows;
+    while (strcmp(row->key, lock) != 0)
+        row++;
+    struct some some = some_showing(groups->world, signs, row, machine);
+    if (some.count != 0)
+        clause_add(wall, groups->world, row, &some, "");
+}
+
+void wall_words_of_groups(struct limit_wall *wall, const struct wall_groups *groups,
+                          const struct wall_signs *signs)
+{
+    contention_say(wall, groups, signs, WALL_ROUTE_LOCK, 0);
+    for (const struct wall_group *group = groups->list; group < groups->list + groups->count;
+         group++) {
+        if (!group->raised)
+            continue;
+        if (strcmp(group->row->key, "fsync") == 0)
+            contention_say(wall, groups, signs, WALL_LOCKS, group->first);
+        group_say(wall, groups, group);
+    }
+}
+
+bool wall_words_of_backlog(struct limit_wall *wall, const struct goals_judged *judged)
+{
+    const struct goal_broken *broken = judged->broken;
+    bool is_table = broken->kind == GOAL_TABLE_GROWS;
+    if (judged->count == 0 ||
+        (!is_table && broken->kind != GOAL_LAG_GROWS && broken->kind != GOAL_WRITES_BEHIND))
+        return false;
+    for (enum language language = 0; language < LANGUAGES; language++)
+        text_printf(&TEXT(wall->words[language]),
+                    is_table ? tr(language, "the relay that drains %s", "%s 테이블의 릴레이")
+                             : tr(language, "replication to %s", "%s의 복제"),
+                    broken->part);
+    return true;
+}
+
+/* First what has no setting, then what is surely full.  Threads and pools would have helped. */
+bool wall_words_of_signs(struct limit_wall *wall, const struct wall_groups *groups,
+                         const struct wall_signs *signs)
+{
+    const struct wall_group *best = NULL;
+    for (const struct wall_row *row = wall_rows; row->key; row++) {
+        struct some some = some_showing(groups->world, signs, row, 0);
+        if (row->times == 0 && some.count != 0) {
+            clause_add(wall, groups->world, row, &some, "");
+            return true;
+        }
+    }
+    for (const struct wall_group *group = groups->list; group < groups->list + groups->count;
+         group++)
+        if (group->row->hint == HINT_HARD && !best && wall_signs_show(signs, groups, group))
+            best = group;
+    if (best == NULL)
+        return false;
+    struct wall_group saturated = *best;
+    (void)wall_group_narrow(groups, &saturated, signs);
+    group_say(wall, groups, &saturated);
+    return true;
+}

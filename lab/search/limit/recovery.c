@@ -1,0 +1,95 @@
+/* Going back: after too much load, at how little is the system well again? */
+#include "lab/search/limit/bottleneck.h"
+
+#define SHARES 4
+static const unsigned percents[SHARES] = {80, 40, 20, 10};
+
+/* The loads refer to the limit before its retests, because a milder test could hide a retry storm.
+ * The system is never expected to recover above the verified limit, though. */
+static uint64_t share_of(const struct limit_result *result, unsigned i)
+{
+    uint64_t limit =
+        result->highest * percents[0] <= result->limit * 100 ? result->highest : result->limit;
+    uint64_t load = (limit * percents[i] + 50) / 100;
+    return load != 0 ? load : 1;
+}
+
+bool limit_back_find(struct limit_bench *bench, const struct limit_changes *changes,
+                     struct limit_result *result)
+{
+    const struct limit_raised *raised = limit_bench_raised(bench);
+    const uint64_t peak = result->highest + (result->highest + 1) / 2;
+    struct limit_step step = {.load = share_of(result, 0),
+                              .changes = changes,
+                              .wave.peak = peak < raised->most ? peak : raised->most,
+                              .purpose = LIMIT_FOR_BACK};
+    step.short_ns = limit_allows_short_run(bench, step.load) ? SECOND_NS : 0;
+    result->went_back = result->cured = false;
+    result->recovers_at = result->recovers_after_ns = 0;
+    if (raised->kept_as != UNIT_RATE) /* people who have connected are not sent away */
+        return true;
+    for (unsigned i = 0; i < SHARES; i++) {
+        step.wave.down = share_of(result, i);
+        const struct limit_verdict *verdict = limit_ask(bench, &step);
+        /* If even a short overload does lasting harm, only a full one shows how much. */
+        if (verdict && !verdict->held && step.short_ns) {
+            step.short_ns = 0;
+            verdict = limit_ask(bench, &step);
+        }
+        if (verdict == NULL) {
+            for (unsigned k = i + 1; i != 0 && k < SHARES; k++) { /* mostly the first one holds */
+                step.wave.down = share_of(result, k);
+                limit_foresee(bench, &step);
+            }
+            return false;
+        }
+        if (verdict->refused)
+            return true;
+        result->overload_ns = verdict->overload_ns;
+        if (verdict->held) {
+            result->recovers_at = step.wave.down;
+            result->recovers_after_ns = verdict->well_after_ns;
+            result->cured = i == 0;
+            break;
+        }
+    }
+    result->went_back = true;
+    return true;
+}
+
+bool limit_recovery_is_hard(const struct limit_result *result)
+{
+    return result->went_back && result->stage > LIMIT_GOING_BACK && !result->cured;
+}
+
+void limit_back_add(struct text *text, const struct limit_result *result, enum language language)
+{
+    enum { CURED, LOWER, NEVER };
+    static const char *const words[][LANGUAGES] = {
+        [CURED] =
+            {"After a {3} s overload, cutting the load to {0}/s restores service within {2} s.",
+             "{3}초간 과부하 후 요청을 초당 {0}건으로 낮추면 {2}초 안에 회복됩니다."},
+        [LOWER] =
+            {"After a {3} s overload, the system keeps failing at {0}/s and recovers only at "
+             "{1}/s.",
+             "{3}초간 과부하 후에는 초당 {0}건에서도 실패가 계속됩니다. 초당 {1}건까지 낮춰야 "
+             "회복됩니다."},
+        [NEVER] = {
+            "After a {3} s overload, the system does not recover within 30 s, even at {1}/s.",
+            "{3}초간 과부하 후에는 요청을 초당 {1}건까지 낮춰도 30초 안에 회복되지 않습니다."}};
+    if (!result->went_back)
+        return;
+    const uint64_t seconds = (result->recovers_after_ns + SECOND_NS - 1) / SECOND_NS;
+    const uint64_t numbers[] = {
+        limit_about(share_of(result, 0)),
+        limit_about(result->recovers_at ? result->recovers_at : share_of(result, SHARES - 1)),
+        seconds != 0 ? seconds : 1, result->overload_ns / SECOND_NS};
+    char said[4][32];
+    for (unsigned i = 0; i < 4; i++)
+        text_add_grouped(&TEXT(said[i]), numbers[i]);
+    TEXT_TEMPLATE(text,
+                  words[result->cured         ? CURED
+                        : result->recovers_at ? LOWER
+                                              : NEVER][language],
+                  said[0], said[1], said[2], said[3]);
+}

@@ -1,0 +1,161 @@
+/* Reads the plug's commands and prints their answers.  See commands.h. */
+#include "lab/serve/proxy/commands.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/serve/proxy/messages.h"
+
+#define BLANKS " \t\r"
+
+struct order {
+    enum line_state state; /* LINE_STATES: `status` */
+    uint32_t first, end;   /* lines */
+    uint64_t delay_ns;     /* 0: as it is */
+};
+
+void through_greet(const struct through *through, enum language language, FILE *to)
+{
+    struct line_look look;
+    for (uint32_t i = 0; i < through_lines(through); i++) {
+        through_look(through, i, &look);
+        fprintf(to,
+                tr(language, "%s: point your app at 127.0.0.1:%u instead of %s\n",
+                   "%s: 앱을 127.0.0.1:%u에 연결하세요 (%s 대신)\n"),
+                look.target->name, look.port, look.target->words);
+    }
+}
+
+static void help_print(enum language language, FILE *to)
+{
+    for (enum line_state state = 0; state < LINE_STATES; state++)
+        fprintf(to, "  %-6s %-15s %s\n", line_words(state)->verb,
+                state == LINE_SLOW ? "[NAME] [250ms]" : "[NAME]",
+                line_words(state)->app_sees[language]);
+    fputs(tr(language,
+             "  status [NAME]          Lists the connections and their wait times.\n  quit\n"
+             "Without NAME, a command applies to all servers.\n",
+             "  status [NAME]          커넥션과 대기 시간을 보여 줍니다.\n  quit\n"
+             "NAME을 생략하면 모든 서버에 적용합니다.\n"),
+          to);
+}
+
+static void status_print(const struct line_look *look, enum language language, FILE *to)
+{
+    static const char *const states[][2] = {[LINK_WAITS] = {"waiting", "대기"},
+                                            [LINK_CLOSED] = {"closed by the app", "앱이 닫음"},
+                                            [LINK_IDLE] = {"idle", "유휴"}};
+    const struct line_counts *counts = &look->counts;
+    fprintf(to,
+            tr(language,
+               "  connections %u, waiting %u, idle %u, longest wait %s, app timeouts %llu, "
+               "dropped responses %llu, rejected %llu\n",
+               "  커넥션 %u, 대기 %u, 유휴 %u, 최장 대기 %s, 앱 타임아웃 %llu, 응답 손실 %llu, "
+               "거절 %llu\n"),
+            look->links, look->in_state[LINK_WAITS], look->in_state[LINK_IDLE],
+            wait_words(look->longest_ns, language).at, (unsigned long long)counts->gave_up,
+            (unsigned long long)counts->lost, (unsigned long long)counts->turned_away);
+    for (const struct link_look *row = look->rows; row < look->rows + look->row_count; row++)
+        fprintf(to,
+                tr(language, "  :%u %s %s, sent %llu B, received %llu B\n",
+                   "  :%u %s %s, 송신 %llu B, 수신 %llu B\n"),
+                row->from, states[row->state][language], wait_words(row->for_ns, language).at,
+                (unsigned long long)row->sent, (unsigned long long)row->received);
+    if (look->links > look->row_count)
+        fprintf(to, tr(language, "  and %u more\n", "  외 %u개\n"), look->links - look->row_count);
+}
+
+/* 0: it is no delay from 1 ms to THROUGH_DELAY_MAX. */
+static uint64_t delay_read(const char *word)
+{
+    char *unit;
+    if (word[0] < '0' || word[0] > '9')
+        return 0;
+    double number = strtod(word, &unit);
+    double ms = number * (strcmp(unit, "ms") == 0    ? 1
+                          : strcmp(unit, "s") == 0   ? 1000
+                          : strcmp(unit, "min") == 0 ? 60000
+                                                     : 0);
+    double ns = ms * (double)THROUGH_MS;
+    return ms >= 1 && ns <= (double)THROUGH_DELAY_MAX ? (uint64_t)ns : 0;
+}
+
+/* Reads the words after the verb.  False: one is neither a server nor a delay. */
+static bool order_read(const struct through *through, char **rest, struct order *order)
+{
+    bool named = false;
+    for (const char *word; (word = strtok_r(NULL, BLANKS, rest)) != NULL;) {
+        uint32_t i = 0, lines = through_lines(through);
+        while (i < lines && strcmp(through_target(through, i)->name, word) != 0)
+            i++;
+        if (i < lines && !named) {
+            named = true;
+            order->first = i;
+            order->end = i + 1;
+        } else if (order->state == LINE_SLOW && !order->delay_ns && delay_read(word)) {
+            order->delay_ns = delay_read(word);
+        } else {
+            return false;
+        }
+    }
+    return true;
+}
+
+static void order_do(struct through *through, const struct order *order, enum language language,
+                     FILE *to)
+{
+    struct line_look look;
+    for (uint32_t i = order->first; i < order->end; i++) {
+        if (order->delay_ns)
+            through_set_delay(through, i, order->delay_ns);
+        if (order->state != LINE_STATES && !through_set(through, i, order->state))
+            fprintf(to, "%s\n", line_port_taken_words(language));
+        through_look(through, i, &look);
+        fprintf(to, "%s: %s", look.target->name, line_words(look.state)->is[language]);
+        if (look.state == LINE_SLOW)
+            fprintf(to, " +%s", wait_words(look.delay_ns, language).at);
+        fprintf(to, ". %s\n", line_app_sees(&look, language));
+        if (order->state == LINE_STATES)
+            status_print(&look, language, to);
+    }
+}
+
+static void misuse_print(const struct through *through, enum line_state state,
+                         enum language language, FILE *to)
+{
+    fputs(tr(language, "Invalid argument. Omit the server name, or use one of:",
+             "인자가 올바르지 않습니다. 서버 이름은 생략하거나 다음 중 하나를 지정하세요:"),
+          to);
+    for (uint32_t i = 0; i < through_lines(through); i++)
+        fprintf(to, " %s", through_target(through, i)->name);
+    if (state == LINE_SLOW)
+        fputs(tr(language, ". The delay must be between 1ms and 10min.",
+                 ". 지연 시간은 1ms~10min 범위여야 합니다."),
+              to);
+    fputc('\n', to);
+}
+
+bool through_typed(struct through *through, char *line, enum language language, FILE *to)
+{
+    char *rest;
+    const char *verb = strtok_r(line, BLANKS, &rest);
+    struct order order = {.end = through_lines(through)};
+    if (!verb || verb[0] == '#')
+        return true;
+    if (strcmp(verb, "quit") == 0 || strcmp(verb, "q") == 0 || strcmp(verb, "exit") == 0)
+        return false;
+    while (order.state < LINE_STATES && strcmp(line_words(order.state)->verb, verb) != 0)
+        order.state++;
+    if (order.state == LINE_STATES && strcmp(verb, "status") != 0) {
+        if (strcmp(verb, "help") != 0 && strcmp(verb, "?") != 0)
+            fputs(tr(language, "Unknown command. Available commands:\n",
+                     "알 수 없는 명령입니다. 사용할 수 있는 명령:\n"),
+                  to);
+        help_print(language, to);
+    } else if (order_read(through, &rest, &order)) {
+        order_do(through, &order, language, to);
+    } else {
+        misuse_print(through, order.state, language, to);
+    }
+    return true;
+}

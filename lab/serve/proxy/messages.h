@@ -1,0 +1,25 @@
+/* What the plug's screen and its lines both say. */
+#ifndef LAB_SERVE_PROXY_MESSAGES_H
+#define LAB_SERVE_PROXY_MESSAGES_H
+
+#include "lab/serve/proxy/fault_proxy.h"
+
+struct line_words {
+    const char *verb;          /* that is typed */
+    const char *is[LANGUAGES]; /* "FROZEN" */
+    const char *app_sees[LANGUAGES];
+};
+const struct line_words *line_words(enum line_state state);
+
+/* One sentence on what the app sees now. */
+const char *line_app_sees(const struct line_look *look, enum language language);
+const char *line_news_words(enum line_news news, enum language language);
+const char *line_port_taken_words(enum language language);
+
+/* "250 ms", "12.3 s" */
+struct wait_words {
+    char at[32];
+};
+struct wait_words wait_words(uint64_t time_ns, enum language language);
+
+#endif

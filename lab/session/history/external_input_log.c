@@ -1,0 +1,307 @@
+/* What apps outside said: packed, in pieces that tapes share.  See external_input_log.h. */
+#include "lab/session/history/external_input_log.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define PIECE_BYTES 65536u
+#define HEAD_BYTES  64u /* at most, of an input without its words */
+#define MORE        0x80u
+
+/* The first byte of an input: its kind and what follows. */
+#define KIND_BITS     0x0fu
+#define HAS_REPEATED  0x10u
+#define HAS_SAME_TIME 0x20u /* and as many events as the one before */
+
+struct tape_piece {
+    uint32_t refs; /* stretches */
+    uint32_t used, limit;
+    unsigned char bytes[];
+};
+
+/* What a tape has of a piece. */
+struct tape_stretch {
+    struct tape_piece *piece;
+    uint32_t from, to;
+    uint64_t first;           /* number of its first input */
+    uint64_t time_ns, events; /* of the input before it */
+};
+
+/* --- numbers ---------------------------------------------------------------------------------- */
+
+static unsigned char *number_put(unsigned char *to, uint64_t number)
+{
+    for (; number >= MORE; number >>= 7)
+        *to++ = (unsigned char)(number | MORE);
+    *to++ = (unsigned char)number;
+    return to;
+}
+
+static uint64_t number_take(const unsigned char **at)
+{
+    uint64_t number = 0;
+    for (unsigned shift = 0;; shift += 7) {
+        unsigned char byte = *(*at)++;
+        number |= (uint64_t)(byte & (MORE - 1)) << shift;
+        if ((byte & MORE) == 0)
+            return number;
+    }
+}
+
+/* --- pieces ----------------------------------------------------------------------------------- */
+
+static void piece_let(struct tape *tape, struct tape_piece *piece)
+{
+    if (--piece->refs > 0)
+        return;
+    tape->memory->bytes -= sizeof *piece + piece->limit;
+    free(piece);
+}
+
+static struct tape_stretch *last_of(const struct tape *tape)
+{
+    return tape->stretch_count == 0 ? NULL : &tape->stretches[tape->stretch_count - 1];
+}
+
+static struct tape_stretch *stretch_new(struct tape *tape)
+{
+    if (tape->stretch_count == tape->stretch_limit) {
+        uint32_t limit = tape->stretch_limit == 0 ? 16 : tape->stretch_limit * 2;
+        void *larger = realloc(tape->stretches, limit * sizeof *tape->stretches);
+        if (larger == NULL)
+            return NULL;
+        tape->stretches = larger;
+        tape->stretch_limit = limit;
+    }
+    return &tape->stretches[tape->stretch_count];
+}
+
+/* Returns a stretch that has room for so many bytes at its end; NULL: memory is short. */
+static struct tape_stretch *room_for(struct tape *tape, uint32_t bytes, bool always)
+{
+    struct tape_stretch *last = last_of(tape);
+    struct tape_memory *memory = tape->memory;
+    /* Another tape that shares the piece may have gone on in it. */
+    if (last != NULL && last->to == last->piece->used && bytes <= last->piece->limit - last->to)
+        return last;
+    uint32_t limit = bytes > PIECE_BYTES ? bytes : PIECE_BYTES;
+    uint64_t all = sizeof *last->piece + limit;
+    if ((!always && memory->bytes + all > memory->most) || stretch_new(tape) == NULL)
+        return NULL;
+    struct tape_piece *piece = malloc(all);
+    if (piece == NULL)
+        return NULL;
+    *piece = (struct tape_piece){.refs = 1, .limit = limit};
+    memory->bytes += all;
+    last = &tape->stretches[tape->stretch_count++];
+    *last = (struct tape_stretch){
+        .piece = piece, .first = tape->count, .time_ns = tape->time_ns, .events = tape->events};
+    return last;
+}
+
+/* --- writing ---------------------------------------------------------------------------------- */
+
+static unsigned char *head_put(unsigned char *to, const struct tape *tape,
+                               const struct tape_input *input)
+{
+    const struct guest_input *said = &input->input;
+    bool same = input->time_ns == tape->time_ns && input->events == tape->events;
+    *to++ = (unsigned char)(said->kind | (input->repeated ? HAS_REPEATED : 0) |
+                            (same ? HAS_SAME_TIME : 0));
+    if (!same) {
+        to = number_put(to, input->time_ns - tape->time_ns);
+        to = number_put(to, input->events - tape->events);
+    }
+    if (said->kind == GUEST_DATE)
+        return number_put(to, said->date_ms);
+    if (said->kind != GUEST_SERVES)
+        to = number_put(to, said->number);
+    if (said->kind == GUEST_SERVES || said->kind == GUEST_OPENS)
+        to = number_put(to, said->to);
+    if (said->kind == GUEST_SERVES)
+        to = number_put(to, said->port);
+    if (said->kind == GUEST_SAYS) {
+        to = number_put(to, said->wire_bytes);
+        to = number_put(to, said->bytes);
+    }
+    return to;
+}
+
+/* There is always room for the end of a connection. */
+static bool ends(uint32_t kind)
+{
+    return kind == GUEST_CLOSES || kind == GUEST_LEAVES;
+}
+
+bool tape_room(const struct tape_memory *memory, const struct guest_input *input, uint32_t tapes)
+{
+    uint64_t words = input->kind == GUEST_SAYS ? input->bytes : 0;
+    uint64_t each = sizeof(struct tape_piece) + HEAD_BYTES + words + PIECE_BYTES;
+    return ends(input->kind) || memory->bytes + tapes * each <= memory->most;
+}
+
+bool tape_put(struct tape *tape, const struct tape_input *input)
+{
+    uint32_t words = input->input.kind == GUEST_SAYS ? input->input.bytes : 0;
+    struct tape_stretch *last = room_for(tape, HEAD_BYTES + words, ends(input->input.kind));
+    if (last == NULL)
+        return false;
+    unsigned char *to = last->piece->bytes + last->to;
+    uint32_t head_bytes = (uint32_t)(head_put(to, tape, input) - to);
+    if (words != 0)
+        memcpy(to + head_bytes, input->input.words, words);
+    last->to += head_bytes + words;
+    last->piece->used = last->to;
+    tape->time_ns = input->time_ns;
+    tape->events = input->events;
+    tape->count++;
+    return true;
+}
+
+/* --- reading ---------------------------------------------------------------------------------- */
+
+static void stretch_enter(struct tape_reader *reader, uint32_t i)
+{
+    const struct tape_stretch *stretch = &reader->tape->stretches[i];
+    reader->stretch = i;
+    reader->at = stretch->from;
+    reader->number = stretch->first;
+    reader->time_ns = stretch->time_ns;
+    reader->events = stretch->events;
+}
+
+bool tape_next(struct tape_reader *reader, struct tape_input *input)
+{
+    const struct tape *tape = reader->tape;
+    if (reader->number >= tape->count)
+        return false;
+    if (reader->number == 0 || reader->at == tape->stretches[reader->stretch].to)
+        stretch_enter(reader, reader->number == 0 ? 0 : reader->stretch + 1);
+    const unsigned char *bytes = tape->stretches[reader->stretch].piece->bytes;
+    const unsigned char *at = bytes + reader->at;
+    unsigned head = *at++;
+    *input =
+        (struct tape_input){.repeated = (head & HAS_REPEATED) != 0, .input.kind = head & KIND_BITS};
+    struct guest_input *said = &input->input;
+    if ((head & HAS_SAME_TIME) == 0) {
+        reader->time_ns += number_take(&at);
+        reader->events += number_take(&at);
+    }
+    input->time_ns = reader->time_ns;
+    input->events = reader->events;
+    if (said->kind == GUEST_DATE)
+        said->date_ms = number_take(&at);
+    else if (said->kind != GUEST_SERVES)
+        said->number = (uint32_t)number_take(&at);
+    if (said->kind == GUEST_SERVES || said->kind == GUEST_OPENS)
+        said->to = (uint32_t)number_take(&at);
+    if (said->kind == GUEST_SERVES)
+        said->port = (uint32_t)number_take(&at);
+    if (said->kind == GUEST_SAYS) {
+        said->wire_bytes = (uint32_t)number_take(&at);
+        said->bytes = (uint32_t)number_take(&at);
+        said->words = (const char *)at;
+        at += said->bytes;
+    }
+    reader->at = (uint32_t)(at - bytes);
+    reader->number++;
+    return true;
+}
+
+struct tape_reader tape_at(const struct tape *tape, uint64_t number)
+{
+    struct tape_reader reader = {.tape = tape};
+    struct tape_input input;
+    uint32_t low = 0, high = tape->stretch_count;
+    while (high - low > 1) {
+        uint32_t middle = low + (high - low) / 2;
+        if (tape->stretches[middle].first <= number)
+            low = middle;
+        else
+            high = middle;
+    }
+    if (number > 0 && tape->stretch_count > 0)
+        stretch_enter(&reader, low);
+    while (reader.number < number && tape_next(&reader, &input))
+        ;
+    return reader;
+}
+
+uint64_t tape_before(const struct tape *tape, uint64_t time_ns)
+{
+    struct tape_input input;
+    uint32_t low = 0, high = tape->stretch_count;
+    while (high - low > 1) {
+        uint32_t middle = low + (high - low) / 2;
+        if (tape->stretches[middle].time_ns < time_ns)
+            low = middle;
+        else
+            high = middle;
+    }
+    struct tape_reader reader = {.tape = tape};
+    if (low > 0)
+        stretch_enter(&reader, low);
+    uint64_t before = reader.number;
+    while (tape_next(&reader, &input) && input.time_ns < time_ns)
+        before = reader.number;
+    return before;
+}
+
+/* --- cutting, sharing ------------------------------------------------------------------------- */
+
+void tape_cut(struct tape *tape, uint64_t count)
+{
+    if (count >= tape->count)
+        return;
+    struct tape_reader end = tape_at(tape, count);
+    bool whole = count == 0 || end.at == tape->stretches[end.stretch].from;
+    uint32_t kept = count == 0 ? 0 : end.stretch + !whole;
+    while (tape->stretch_count > kept)
+        piece_let(tape, tape->stretches[--tape->stretch_count].piece);
+    tape->count = count;
+    tape->time_ns = count == 0 ? 0 : end.time_ns;
+    tape->events = count == 0 ? 0 : end.events;
+    if (whole)
+        return;
+    struct tape_stretch *last = last_of(tape);
+    last->to = end.at;
+    if (last->piece->refs == 1)
+        last->piece->used = end.at;
+}
+
+void tape_clear(struct tape *tape)
+{
+    tape_cut(tape, 0);
+    free(tape->stretches);
+    *tape = (struct tape){.memory = tape->memory};
+}
+
+bool tape_join(struct tape *tape, const struct tape *after)
+{
+    uint64_t before = tape->count;
+    for (uint32_t i = 0; i < after->stretch_count; i++) {
+        struct tape_stretch *stretch = stretch_new(tape);
+        if (stretch == NULL)
+            return false;
+        *stretch = after->stretches[i];
+        stretch->piece->refs++;
+        stretch->first += before;
+        tape->stretch_count++;
+    }
+    if (after->count != 0) {
+        tape->count += after->count;
+        tape->time_ns = after->time_ns;
+        tape->events = after->events;
+    }
+    return true;
+}
+
+bool tape_share(struct tape *tape, const struct tape *from, uint64_t count)
+{
+    if (!tape_join(tape, from)) {
+        tape_clear(tape);
+        return false;
+    }
+    tape_cut(tape, count);
+    return true;
+}

@@ -1,0 +1,158 @@
+/* What was typed in a session: read, joined to keys, taken back. */
+#include "lab/session/input_history.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/base/files/alloc.h"
+#include "lab/session/snapshot.h"
+
+/* The lab types two lines by itself when an app outside connects: its machine, and the app. */
+static bool is_of_guest(const struct session *session, uint32_t i)
+{
+    const struct command *command = &session->typed[i].command;
+    const struct command *next = &session->typed[i + (i + 1 < session->typed_count)].command;
+    if (strcmp(command_word(command, 0), "machine") == 0 &&
+        strcmp(command_word(command, 1), command_word(next, 4)) == 0)
+        command = next;
+    return strcmp(command_word(command, 0), "add") == 0 &&
+           strcmp(command_word(command, 1), "guest") == 0;
+}
+
+static void lines_copy(struct typed *typed, const struct session *session, uint32_t from,
+                       uint32_t to)
+{
+    typed->count = 0;
+    typed->lines = xcalloc(to - from + 1, sizeof *typed->lines);
+    for (uint32_t i = from; i < to; i++) {
+        const struct shared_action *action = &session->typed[i];
+        struct typed_line *line = &typed->lines[typed->count++];
+        *line = (struct typed_line){.command = action->command,
+                                    .joins = action->joins,
+                                    .repeated = action->repeated,
+                                    .of_guest = is_of_guest(session, i)};
+        memcpy(line->variant, action->name, sizeof line->variant);
+    }
+}
+
+/* `variant b set cache save=""` types a command for b alone. */
+static void fork_unwrap(struct typed_line *line)
+{
+    struct command fork = line->command;
+    if (strcmp(command_word(&fork, 0), "variant") != 0 || fork.count < 3)
+        return;
+    text_add(&TEXT(line->variant), command_word(&fork, 1));
+    command_tail(&line->command, &fork, 2);
+}
+
+void typed_take(struct typed *typed, struct session *session)
+{
+    if (session->ahead)
+        snapshot_restore(session, session->ahead);
+    lines_copy(typed, session, 0, session->typed_count);
+    snapshot_here(session);
+    for (uint32_t i = 0; i < typed->count; i++)
+        fork_unwrap(&typed->lines[i]);
+}
+
+void typed_release(struct typed *typed)
+{
+    free(typed->lines);
+    *typed = (struct typed){0};
+}
+
+bool typed_is_for(const struct typed_line *line, const char *variant)
+{
+    return !line->variant[0] || strcmp(line->variant, variant) == 0;
+}
+
+uint32_t typed_count(struct session *session)
+{
+    snapshot_here(session);
+    return session->typed_count;
+}
+
+void typed_join(struct session *session, uint32_t first)
+{
+    for (uint32_t i = first + 1; i < session->typed_count; i++)
+        session->typed[i].joins = true;
+}
+
+static void line_again(struct session *session, const struct typed_line *line)
+{
+    struct error error;
+    uint32_t before = session->typed_count;
+    int32_t variant =
+        session->forked ? variant_find(session, line->variant, strlen(line->variant)) : -1;
+    session_execute(session, &line->command, variant < 0 ? UINT32_MAX : 1u << variant, SOURCE_TYPED,
+                    &error);
+    if (session->typed_count > before)
+        session->typed[before].joins = line->joins;
+}
+
+/* Twins have each command twice: the first one's are said. */
+static void key_add(struct text *what, const struct session *session, uint32_t first)
+{
+    for (uint32_t i = first; i < session->typed_count; i++)
+        if (strcmp(session->typed[i].name, session->typed[first].name) == 0) {
+            text_add(what, i > first ? "; " : "");
+            language_join(what, &session->typed[i].command);
+        }
+}
+
+bool typed_undo(struct session *session, struct text *what)
+{
+    struct typed same;
+    uint32_t first = typed_count(session), floor = session->floor_typed;
+    if (first <= floor || session->typed[--first].repeated || is_of_guest(session, first))
+        return false;
+    while (first > floor && session->typed[first].joins)
+        first--;
+    /* Going back to an instant takes all keys of that instant: the earlier ones are done again. */
+    uint64_t time_ns = session->typed[first].time_ns;
+    uint32_t from = first;
+    while (from > floor && session->typed[from - 1].time_ns == time_ns &&
+           !session->typed[from - 1].repeated)
+        from--;
+    key_add(what, session, first);
+    lines_copy(&same, session, from, first);
+    bool went = session_rewind(session, time_ns);
+    if (went)
+        session_forget(session);
+    if (went && session_next_action(session) == time_ns)
+        session_advance(session, time_ns, 0);
+    for (uint32_t i = 0; went && i < same.count; i++)
+        line_again(session, &same.lines[i]);
+    typed_release(&same);
+    return went;
+}
+
+/* Reduces `variant NAME COMMAND` and `NAME: COMMAND` to the command, if NAME is this variant. */
+static void variant_unwrap(const struct session *session, uint32_t variant, struct command *command)
+{
+    struct command line = *command;
+    unsigned prefix = strcmp(command_word(&line, 0), "variant") == 0 ? 2 : 1;
+    const char *word = command_word(&line, prefix - 1);
+    const char *name = session->forked ? session->variants[variant].name : session->kept;
+    size_t length = strlen(name);
+    if (length && line.count > prefix && strncmp(word, name, length) == 0 &&
+        strcmp(word + length, prefix == 1 ? ":" : "") == 0)
+        command_tail(command, &line, prefix);
+}
+
+bool session_file_line(const struct session *session, uint32_t variant, uint32_t i,
+                       struct command *command, bool *building)
+{
+    if (i >= session->cursor)
+        return false;
+    command_unpack(command, session->lines[i]);
+    variant_unwrap(session, variant, command);
+    *building = session->batch_count == 0 || i < session->batches[0].cursor;
+    return true;
+}
+
+uint64_t session_next_action(struct session *session)
+{
+    const struct shared_action *action = shared_next(session, 0);
+    return action ? action->time_ns : TIME_NEVER;
+}

@@ -1,0 +1,54 @@
+/* Names the rows of a collision, so that a lesson can point at them. */
+#include "lab/session/race_replay/race_replay.h"
+
+#include <string.h>
+
+#define EVENT_NAME "event"
+
+static const char *const step_keywords[STEP_TYPES] = {
+#define ROUTE_STEP(id, class, traits, options, keyword, ...) keyword,
+#include "sim/route/steps.def"
+#undef ROUTE_STEP
+};
+
+bool collision_is_part_name(const char *name)
+{
+    const size_t length = strcspn(name, ".");
+    return (length == 1 && name[1] == '.' && (name[0] == 'a' || name[0] == 'b')) ||
+           (length == strlen(EVENT_NAME) && strncmp(name, EVENT_NAME, length) == 0);
+}
+
+/* A row without a step, such as an expired lease, is an event.  A gap in time has no name. */
+static const char *row_keyword(const struct collision_row *row)
+{
+    if (row->step.type != STEP_ABSENT)
+        return step_keywords[row->step.type];
+    return row->side == COLLISION_BETWEEN && row->tone == NOTE_PLAIN ? "" : EVENT_NAME;
+}
+
+void collision_part_name_append(struct text *to, const struct collision *collision, uint32_t row)
+{
+    const struct collision_row *named = &collision->rows[row];
+    const char *keyword = row_keyword(named);
+    unsigned occurrence = 1;
+    if (!keyword[0])
+        return;
+    for (const struct collision_row *other = collision->rows; other < named; other++)
+        occurrence += other->side == named->side && strcmp(row_keyword(other), keyword) == 0;
+    if (named->side != COLLISION_BETWEEN)
+        text_printf(to, "%c.", 'a' + named->side);
+    text_add(to, keyword);
+    if (occurrence > 1)
+        text_printf(to, ".%u", occurrence);
+}
+
+int collision_part_row(const struct collision *collision, const char *name)
+{
+    for (uint32_t row = 0; row < collision->row_count; row++) {
+        char found[NAME_BYTES] = "";
+        collision_part_name_append(&TEXT(found), collision, row);
+        if (found[0] && strcmp(found, name) == 0)
+            return (int)row;
+    }
+    return -1;
+}

@@ -1,0 +1,84 @@
+/* The raw trace of a collision, which only the files collision*.c use. */
+#ifndef LAB_SESSION_RACE_REPLAY_TRACE_H
+#define LAB_SESSION_RACE_REPLAY_TRACE_H
+
+#include "lab/session/race_replay/race_replay.h"
+
+#define TRACED_RUNS_MAX 64
+#define TRACED_ROWS_MAX 2048
+
+/* The causes that the explanation knows, in the order in which it prefers them. */
+enum collision_rule {
+    RULE_LEASE_EXPIRED,
+    RULE_UNLOCK_BEFORE_COMMIT,
+    RULE_READ_BEFORE_LOCK,
+    RULE_DELETE_IN_TRANSACTION,
+    RULE_PUBLISH_IN_TRANSACTION,
+    COLLISION_RULES
+};
+
+struct traced_run {
+    struct origin origin;
+    char process[NAME_BYTES];
+    struct traced_run *caller, *callee;
+    struct traced_row *step; /* The row of the step in progress, or NULL. */
+    int64_t key, value;      /* The operands of that step. */
+    uint32_t scope;          /* From request_run_scope. */
+    uint32_t operands;       /* REQUEST_EVENT_HAS_KEY and so on. */
+    unsigned rules;          /* A bit for each rule that its code matches. */
+    unsigned locks, transactions;
+    bool live, calls, waits;
+    bool serializable, syncs, wrote; /* These describe its transaction. */
+    bool applied;           /* A database or store has taken the write of the current step. */
+    bool affected;          /* The run has changed the shared state. */
+    bool has_write;         /* It has a change of the shared state that is not committed yet, */
+    char write[96];         /* which looks like this. */
+    enum collision_bar bar; /* While the rows are laid out. */
+    int side;               /* enum collision_side, or -1 if the run is not shown. */
+};
+
+struct traced_row {
+    struct collision_row row;
+    struct traced_run *run;   /* NULL for a row between the requests. */
+    enum collision_bar after; /* row.bars[0] has the run's bar in the row itself. */
+    bool hidden;
+};
+
+struct collision_trace {
+    struct anomaly pair;
+    enum language language;
+    const char *label; /* Of the shared row, or NULL. */
+    char table[NAME_BYTES];
+    struct traced_row *stall; /* The latest fault, if it is a `break`. */
+    unsigned writes, late_faults;
+    uint32_t run_count, row_count;
+    struct traced_run runs[TRACED_RUNS_MAX];
+    struct traced_row rows[TRACED_ROWS_MAX + 1]; /* The last one takes what does not fit. */
+};
+
+/* This is the listener of the replay, whose `user` is the trace. */
+void collision_on_event(void *user, const struct world *world, const struct request_event *event);
+/* Appends a row at the given time.  `run` is NULL for a row between the requests. */
+struct traced_row *collision_append(struct collision_trace *trace, struct traced_run *run,
+                                    uint64_t time_ns);
+/* Finds the callee of a run whose call has just succeeded without a known one. */
+void collision_callee_claim(struct collision_trace *trace, struct traced_run *run);
+struct route_definition;
+/* Returns a bit for each rule that the code matches. */
+unsigned collision_rules(const struct route_definition *definition);
+/* Marks the rows of the anomaly, and writes the titles and the explanation. */
+void collision_explain(struct collision_trace *trace, struct collision *collision);
+
+static inline bool anomaly_is_duplicate(uint32_t kind)
+{
+    return kind >= ANOMALY_DUPLICATED && kind <= ANOMALY_DUPLICATE_EVENT;
+}
+
+/* Shorthand has no loops, and uses a write's `iteration` to tell its servers apart. */
+static inline bool anomaly_is_at(const struct anomaly *pair, struct origin origin)
+{
+    return origin.route == pair->at.route && origin_site(origin) == origin_site(pair->at) &&
+           (origin.route == 0 || origin.iteration == pair->at.iteration);
+}
+
+#endif

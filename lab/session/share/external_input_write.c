@@ -1,0 +1,206 @@
+/*
+ * What apps said, written as the lines of a shared run (external_input_read.c).  A line holds text
+ * of a length that the language takes; letters that would steer a terminal are written by their
+ * bytes.
+ */
+#include "lab/session/share/external_input_write.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/net/redis_string.h"
+
+#define LINE_BYTES 1000u /* of its words: a line that a person can still read */
+#define LINE_WORDS 40u
+
+/* --- who heard what --------------------------------------------------------------------------- */
+
+static void speech_add(struct speeches *speeches, const struct world *world,
+                       const struct history *history, const char *name)
+{
+    struct speech *speech = &speeches->speech[speeches->count];
+    if (!history)
+        return;
+    speeches->count++;
+    speech->name = name;
+    speech->world = world;
+    speech->reader = tape_at(history_tape(history, &speech->count), 0);
+}
+
+void speeches_open(const struct session *session, struct speeches *speeches)
+{
+    speeches->count = 0;
+    if (session->forked)
+        speech_add(speeches, session->base, session->base_history, "");
+    for (uint32_t i = 0; i < session->variant_count; i++)
+        speech_add(speeches, session->variants[i].world, session->variants[i].history,
+                   variant_label(session, (int32_t)i));
+}
+
+void speeches_count(const struct speeches *speeches, uint64_t *requests, uint64_t *values)
+{
+    struct tape_input input;
+    *requests = *values = 0;
+    for (uint32_t i = 0; i < speeches->count; i++) {
+        struct tape_reader reader = speeches->speech[i].reader;
+        while (reader.number < speeches->speech[i].count && tape_next(&reader, &input)) {
+            *requests += input.input.kind == GUEST_SAYS;
+            *values += values_count(&input.input);
+        }
+    }
+}
+
+/* --- lines ------------------------------------------------------------------------------------ */
+
+static void line_end(struct speeches *speeches, struct command *command)
+{
+    static char words[COMMAND_BYTES * 2 + COMMAND_WORDS * 4];
+    language_join(&TEXT(words), command);
+    speeches->line(speeches->user, words);
+    command->count = command->used = 0;
+}
+
+static void word_begin(struct command *command)
+{
+    command->words[command->count++] = (struct command_word){.start = command->used};
+}
+
+static void word_end(struct command *command)
+{
+    command->bytes[command->used++] = '\0';
+}
+
+static void word_put(struct command *command, const char *word)
+{
+    size_t bytes = strlen(word);
+    word_begin(command);
+    memcpy(command->bytes + command->used, word, bytes);
+    command->used = (uint16_t)(command->used + bytes);
+    word_end(command);
+}
+
+static void number_put(struct command *command, uint64_t number, enum unit unit)
+{
+    char words[40];
+    value_add_exact(&TEXT(words), number, unit, NULL);
+    word_put(command, words);
+}
+
+/* Letters that a terminal obeys, or that turn the text around (bidi), are no text here. */
+static bool is_plain(const char *at, size_t bytes)
+{
+    unsigned char first = (unsigned char)at[0], second = (unsigned char)(bytes > 1 ? at[1] : 0);
+    unsigned char third = (unsigned char)(bytes > 2 ? at[2] : 0);
+    if (bytes < 2)
+        return bytes == 1 && first >= ' ' && first != 127 && first != '%';
+    if (first == 0xC2)
+        return second >= 0xA0;
+    if (first == 0xE2 && second == 0x80)
+        return third < 0x8B || (third > 0x8F && third < 0xA8) || third > 0xAE;
+    if (first == 0xE2 && second == 0x81)
+        return third < 0xA0 || third > 0xAF;
+    return !(first == 0xEF && second == 0xBB && third == 0xBF);
+}
+
+/* One letter, or one byte by its number; how many bytes it was. */
+static size_t letter_put(struct command *command, const char *at, size_t left)
+{
+    static const char digits[] = "0123456789ABCDEF";
+    size_t bytes = language_character_bytes(at);
+    char *to = command->bytes + command->used;
+    if (bytes <= left && is_plain(at, bytes)) {
+        memcpy(to, at, bytes);
+        command->used = (uint16_t)(command->used + bytes);
+        return bytes;
+    }
+    to[0] = '%';
+    to[1] = digits[(unsigned char)*at >> 4];
+    to[2] = digits[(unsigned char)*at & 15];
+    command->used += 3;
+    return 1;
+}
+
+static void words_put(struct speeches *speeches, struct command *command,
+                      const struct guest_input *input)
+{
+    const char *at = input->words, *end = at + input->bytes;
+    struct string word;
+    while (string_next(&at, end, &word)) {
+        if (command->count >= LINE_WORDS || command->used >= LINE_BYTES) {
+            line_end(speeches, command);
+            word_put(command, "heard");
+            word_put(command, "more");
+        }
+        word_begin(command);
+        for (size_t i = 0; i < word.bytes;) {
+            if (command->used >= LINE_BYTES) {
+                word_end(command);
+                line_end(speeches, command);
+                word_put(command, "heard");
+                word_put(command, "rest");
+                word_begin(command);
+            }
+            i += letter_put(command, word.at + i, word.bytes - i);
+        }
+        word_end(command);
+    }
+}
+
+static void request_write(struct speeches *speeches, struct command *command,
+                          const struct guest_input *input)
+{
+    struct guest_input shown = *input;
+    char *hidden = speeches->hide ? values_hide(speeches->hide, &shown) : NULL;
+    bool typed = heard_wire_bytes(input->words, input->bytes) != input->wire_bytes;
+    word_put(command, typed ? "inline" : "says");
+    if (typed)
+        number_put(command, input->wire_bytes, UNIT_COUNT);
+    words_put(speeches, command, &shown);
+    free(hidden);
+}
+
+static void input_write(struct speeches *speeches, const struct speech *speech,
+                        const struct tape_input *heard)
+{
+    static const char *const kinds[] = {
+        [GUEST_SERVES] = "serves", [GUEST_DATE] = "date",     [GUEST_OPENS] = "opens",
+        [GUEST_READS] = "reads",   [GUEST_WRITES] = "writes", [GUEST_RESTS] = "rests",
+        [GUEST_CLOSES] = "closes", [GUEST_LEAVES] = "leaves", [GUEST_PROBES] = "probes",
+        [GUEST_PIPES] = "pipes"};
+    const struct guest_input *input = &heard->input;
+    struct command command = {.count = 0};
+    word_put(&command, "heard");
+    number_put(&command, heard->time_ns, UNIT_DURATION);
+    number_put(&command, heard->events, UNIT_COUNT);
+    if (speech->name[0]) {
+        word_put(&command, speech->name);
+        command.bytes[command.used - 1] = ':';
+        word_end(&command);
+    }
+    if (input->kind != GUEST_SERVES && input->kind != GUEST_DATE)
+        number_put(&command, input->number, UNIT_COUNT);
+    if (input->kind == GUEST_SAYS)
+        request_write(speeches, &command, input);
+    else
+        word_put(&command, kinds[input->kind]);
+    if (input->kind == GUEST_DATE)
+        number_put(&command, input->date_ms, UNIT_COUNT);
+    if (input->kind == GUEST_SERVES || input->kind == GUEST_OPENS)
+        word_put(&command, component_at(speech->world, input->to)->name);
+    if (input->kind == GUEST_SERVES)
+        number_put(&command, input->port, UNIT_COUNT);
+    line_end(speeches, &command);
+}
+
+void speeches_write(struct speeches *speeches, const char *name, uint64_t until)
+{
+    for (uint32_t i = 0; i < speeches->count; i++) {
+        struct speech *speech = &speeches->speech[i];
+        struct tape_input heard;
+        if (name && strcmp(speech->name, name) != 0)
+            continue;
+        while (speech->reader.number < until && speech->reader.number < speech->count &&
+               tape_next(&speech->reader, &heard))
+            input_write(speeches, speech, &heard);
+    }
+}

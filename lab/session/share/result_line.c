@@ -1,0 +1,213 @@
+/* Writes and reads the line for a chat.  See result_line.h. */
+#include "lab/session/share/result_line.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <zlib.h>
+
+#include "lab/session/language/language.h"
+
+#define CHECK_DIGITS 4
+#define CELLS_AROUND 6 /* kind, name, subject; version, seed, check */
+#define CELLS_MOST   (LINE_CELLS + CELLS_AROUND)
+
+static const char *const marks[2][2] = {[LINE_GUESS] = {"outage guess |", "outage 예측 |"},
+                                        [LINE_NIGHT] = {"outage night |", "outage 온콜 |"}};
+
+/* Bytes of the blank or control character here, 0: it is none.  Chats copy blanks as U+00A0. */
+static size_t blank_bytes(const char *at)
+{
+    unsigned char first = (unsigned char)at[0];
+    if (first <= ' ' || first == 0x7f)
+        return first != 0;
+    if (first == 0xc2 && (unsigned char)at[1] >= 0x80 && (unsigned char)at[1] <= 0xa0)
+        return 2;
+    return first >= 0x80 && !language_character_bytes(at);
+}
+
+/* Whole characters with single blanks between the words, as many as fit. */
+static void words_add(struct text *to, const char *at, const char *end)
+{
+    bool gap = false, begun = false;
+    while (at < end) {
+        size_t blank = *at == '|' ? 1 : blank_bytes(at);
+        size_t bytes = blank ? blank : (unsigned char)*at < 0x80 ? 1 : language_character_bytes(at);
+        if (!blank && to->used + gap + bytes >= to->bytes)
+            return;
+        if (!blank) {
+            text_add(to, gap ? " " : "");
+            text_add_bytes(to, at, bytes);
+        }
+        begun = begun || !blank;
+        gap = blank && begun;
+        at += bytes;
+    }
+}
+
+static void check_add(struct text *to, const char *at, const char *end)
+{
+    uLong sum = 0;
+    while (at < end) {
+        size_t blank = blank_bytes(at);
+        if (!blank && !strchr("*_~`\\", *at))
+            sum = crc32(sum, (const Bytef *)at, 1);
+        if (!blank && (unsigned char)*at >= 0x80) {
+            size_t rest = language_character_bytes(at) - 1;
+            sum = crc32(sum, (const Bytef *)at + 1, (uInt)rest);
+            at += rest;
+        }
+        at += blank ? blank : 1;
+    }
+    text_add(to, "check ");
+    text_add_hex(to, sum & 0xffff, CHECK_DIGITS);
+}
+
+static void cell_add(struct text *to, const char *words)
+{
+    size_t before = to->used + 1;
+    text_add_char(to, ' ');
+    words_add(to, words, words + strlen(words));
+    text_add(to, to->used == before ? "- |" : " |");
+}
+
+void link_line_add(struct text *to, const struct link_line *line, enum language language)
+{
+    size_t from = to->used;
+    text_add(to, marks[line->kind][language == LANGUAGE_KO]);
+    cell_add(to, line->name);
+    cell_add(to, line->subject);
+    for (unsigned i = 0; i < LINE_CELLS && line->cells[i][0]; i++)
+        cell_add(to, line->cells[i]);
+    text_printf(to, " v" OUTAGE_VERSION " | seed %" PRIu64 " | ", line->seed);
+    check_add(to, to->at + from, to->at + to->used);
+}
+
+/* --- reading ---------------------------------------------------------------------------------- */
+
+static bool is_mark(const char *at, enum line_kind *kind)
+{
+    for (unsigned i = 0; *at == 'o' && i < 4; i++)
+        if (strncmp(at, marks[i / 2][i % 2], strlen(marks[i / 2][i % 2])) == 0) {
+            *kind = (enum line_kind)(i / 2);
+            return true;
+        }
+    return false;
+}
+
+static void cell_read(struct text to, const char *const *bars, unsigned cell)
+{
+    text_clear(&to);
+    words_add(&to, bars[cell - 1] + 1, bars[cell]);
+}
+
+/* Behind the check that stands at this bar; NULL: none does, or it is of other words. */
+static const char *check_end(const char *begin, const char *bar)
+{
+    char sum[16];
+    const char *at = bar + 1;
+    check_add(&TEXT(sum), begin, at);
+    for (const char *want = sum; *want; want++) {
+        while (blank_bytes(at))
+            at += blank_bytes(at);
+        if (*want != ' ' && *at++ != *want)
+            return NULL;
+    }
+    return at;
+}
+
+static bool cells_read(const char *const *bars, unsigned count, struct link_line *line)
+{
+    char seed[32], version[sizeof line->version + 1], *end;
+    cell_read(TEXT(line->subject), bars, 2);
+    for (unsigned i = 3; i + 2 < count; i++)
+        cell_read(TEXT(line->cells[i - 3]), bars, i);
+    cell_read(TEXT(version), bars, count - 2);
+    cell_read(TEXT(seed), bars, count - 1);
+    if (version[0] != 'v' || strncmp(seed, "seed ", 5) != 0)
+        return false;
+    memcpy(line->version, version + 1, strlen(version));
+    line->seed = strtoull(seed + 5, &end, 10);
+    return !*end;
+}
+
+const char *link_line_next(const char **at, struct link_line *line)
+{
+    const char *begin = *at, *bars[CELLS_MOST - 1], *end = NULL;
+    enum line_kind next;
+    unsigned count = 0;
+    memset(line, 0, sizeof *line);
+    while (*begin && !is_mark(begin, &line->kind))
+        begin++;
+    if (!*begin)
+        return NULL;
+    const char *c = begin + 1;
+    for (; *c && !end && count < CELLS_MOST - 1 && c < begin + 2 * LINE_FOR_CHAT_BYTES; c++) {
+        if (is_mark(c, &next))
+            break;
+        if (*c != '|')
+            continue;
+        bars[count++] = c;
+        end = count >= CELLS_AROUND - 1 ? check_end(begin, c) : NULL;
+    }
+    size_t row = strcspn(begin, "\r\n");
+    if (count > 1 && (end || bars[1] < begin + row))
+        cell_read(TEXT(line->name), bars, 1);
+    line->whole = end && cells_read(bars, count, line);
+    *at = end ? end : begin + row < c ? begin + row : c;
+    return begin;
+}
+
+char *link_lines_joined(const char *bytes, size_t count)
+{
+    struct link_line line;
+    char *copy = calloc(count + 1, 1);
+    const char *at = copy;
+    if (!copy)
+        return NULL;
+    memcpy(copy, bytes, count);
+    for (const char *begin; (begin = link_line_next(&at, &line)) != NULL;)
+        for (char *c = copy + (begin - copy); line.whole && c < at; c++)
+            if (*c == '\r' || *c == '\n')
+                *c = ' ';
+    if (at != copy)
+        return copy;
+    free(copy);
+    return NULL;
+}
+
+bool link_line_fits(const struct link_line *line, enum line_kind kind, const char *subject,
+                    uint64_t seed, enum language language, struct text *why)
+{
+    enum { BROKEN, VERSION, SUBJECT, SEED, FITS };
+    static const char *const words[FITS][2] = {
+        [BROKEN] = {"{0}: the line is truncated or was edited. Copy the whole line again.",
+                    "{0}: 줄이 잘렸거나 수정되었습니다. 줄 전체를 다시 복사하세요."},
+        [VERSION] =
+            {"{0}: the line is from version {1}, but you are running {2}. Results may differ.",
+             "{0}: 버전 {1}에서 만든 줄입니다. 현재 버전({2})에서는 결과가 다를 수 있습니다."},
+        [SUBJECT] = {"{0}: the line is for {1}, not for {2}.",
+                     "{0}: {2}에 대한 줄이 아니라 {1}에 대한 줄입니다."},
+        [SEED] = {"{0}: the line is from a different run (seed {1} instead of {2}).",
+                  "{0}: 다른 실행에서 만든 줄입니다(seed {1}, 현재 seed {2})."}};
+    char seeds[2][24];
+    int wrong = !line->whole                                                ? BROKEN
+                : strcmp(line->version, OUTAGE_VERSION) != 0                ? VERSION
+                : line->kind != kind || strcmp(line->subject, subject) != 0 ? SUBJECT
+                : line->seed != seed                                        ? SEED
+                                                                            : FITS;
+    if (wrong == FITS)
+        return true;
+    snprintf(seeds[0], sizeof seeds[0], "%llu", (unsigned long long)line->seed);
+    snprintf(seeds[1], sizeof seeds[1], "%llu", (unsigned long long)seed);
+    const char *const arguments[4] = {line->name[0] ? line->name : "?",
+                                      wrong == SEED      ? seeds[0]
+                                      : wrong == VERSION ? line->version
+                                                         : line->subject,
+                                      wrong == SEED      ? seeds[1]
+                                      : wrong == VERSION ? OUTAGE_VERSION
+                                                         : subject};
+    text_add(why, why->used ? " " : "");
+    text_add_template(why, words[wrong][language == LANGUAGE_KO], arguments);
+    return false;
+}

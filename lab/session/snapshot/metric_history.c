@@ -1,0 +1,257 @@
+/* The figures of the parts over simulated time. */
+#include "lab/session/snapshot/metric_history.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define TRACKS_MOST 768u
+#define NOT_KNOWN   (-1) /* a latency without a request: no metric that is shown here is negative */
+
+/* --- taking them ------------------------------------------------------------------------------ */
+
+static bool is_named(const struct chart *chart, const char *part, const char *metric)
+{
+    size_t bytes = strlen(part);
+    return strncmp(chart->name, part, bytes) == 0 && chart->name[bytes] == '.' &&
+           strcmp(chart->name + bytes + 1, metric) == 0;
+}
+
+/* They are taken in the same order each time: it stands most likely at `from`. */
+static struct chart *find(const struct tracks *tracks, uint32_t from, const char *part,
+                          const char *metric)
+{
+    for (uint32_t i = 0; i < tracks->count; i++) {
+        struct chart *chart = &tracks->all[(from + i) % tracks->count];
+        if (is_named(chart, part, metric))
+            return chart;
+    }
+    return NULL;
+}
+
+static bool make_room(struct tracks *tracks, uint32_t wanted)
+{
+    if (wanted <= tracks->room)
+        return true;
+    uint32_t room = tracks->room ? tracks->room : 8;
+    while (room < wanted)
+        room *= 2;
+    struct chart *more = realloc(tracks->all, room * sizeof *more);
+    if (!more)
+        return false;
+    tracks->all = more;
+    tracks->room = room;
+    return true;
+}
+
+static struct chart *add(struct tracks *tracks, const char *part, const char *metric)
+{
+    if (tracks->count == TRACKS_MOST || !make_room(tracks, tracks->count + 1))
+        return NULL;
+    struct chart *chart = &tracks->all[tracks->count++];
+    memset(chart, 0, sizeof *chart);
+    snprintf(chart->name, sizeof chart->name, "%s.%s", part, metric);
+    metric_name_parse(&chart->metric, chart->name);
+    chart->step_ns = LOOK_SAMPLE_NS;
+    return chart;
+}
+
+/* The row of the first metric of a+b; `rest` is what stands behind it, NULL nothing. */
+static int next_metric(const struct kind *kind, const char *words, const char **rest)
+{
+    char name[NAME_BYTES];
+    *rest = NULL;
+    if (!words)
+        return -1;
+    size_t bytes = strcspn(words, "+");
+    snprintf(name, sizeof name, "%.*s", (int)bytes, words);
+    *rest = words[bytes] ? words + bytes + 1 : NULL;
+    return metric_find(kind, name);
+}
+
+static int64_t sum_of(struct world *world, uint32_t id, const char *metrics)
+{
+    int64_t sum = 0;
+    bool known = false;
+    while (metrics) {
+        struct value value;
+        int row = next_metric(component_kind(world, id), metrics, &metrics);
+        if (row < 0 || !metric_read(world, id, (unsigned)row, &value))
+            continue;
+        sum += value.number;
+        known = true;
+    }
+    return known ? sum : NOT_KNOWN;
+}
+
+/* Counters whose rates the diagram needs, beyond those that the kinds list. */
+static const char *const extra_counters[KIND_COUNT][3] = {
+    [KIND_CLIENT] = {"sent", "timed_out"},
+    [KIND_MYSQL] = {"statements", "commits"},
+    [KIND_MARIADB] = {"statements", "commits"},
+    [KIND_POSTGRES] = {"statements", "commits"},
+    [KIND_STORE] = {"keyspace_hits", "keyspace_misses"},
+    [KIND_BALANCER] = {"retries"}};
+
+static void sample(struct tracks *tracks, uint32_t *next, struct world *world, uint32_t id,
+                   const char *metric, int64_t sum)
+{
+    const char *part = component_at(world, id)->name;
+    struct chart *chart = find(tracks, *next, part, metric);
+    if (!chart && sum != NOT_KNOWN) /* A network card without a limit never has a value. */
+        chart = add(tracks, part, metric);
+    if (!chart)
+        return;
+    chart_sample(chart, world->now_ns, sum);
+    *next = (uint32_t)(chart - tracks->all) + 1;
+}
+
+void tracks_sample(struct tracks *tracks, struct world *world)
+{
+    uint32_t next = 0;
+    status_history_sample(&tracks->status, world);
+    ring_history_sample(&tracks->ring, world);
+    shard_members_sample(&tracks->shards, world);
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
+        const struct over_time *rows = component_kind(world, id)->over_time;
+        const char *const *extra = extra_counters[component_at(world, id)->kind];
+        for (unsigned i = 0; rows && rows[i].metric; i++)
+            sample(tracks, &next, world, id, rows[i].metric, sum_of(world, id, rows[i].metric));
+        for (; *extra; extra++)
+            sample(tracks, &next, world, id, *extra, sum_of(world, id, *extra));
+    }
+}
+
+void tracks_back(struct tracks *tracks, uint64_t time_ns)
+{
+    status_history_rewind(&tracks->status, time_ns);
+    ring_history_rewind(&tracks->ring, time_ns);
+    for (uint32_t i = 0; i < tracks->count; i++)
+        chart_back(&tracks->all[i], time_ns);
+}
+
+void tracks_copy(struct tracks *to, const struct tracks *from)
+{
+    status_history_copy(&to->status, &from->status);
+    to->ring = from->ring;
+    to->shards = from->shards;
+    to->count = 0;
+    if (!from->count || !make_room(to, from->count))
+        return;
+    memcpy(to->all, from->all, from->count * sizeof *from->all);
+    to->count = from->count;
+}
+
+void tracks_release(struct tracks *tracks)
+{
+    status_history_free(&tracks->status);
+    free(tracks->all);
+    memset(tracks, 0, sizeof *tracks);
+}
+
+/* --- reading them ----------------------------------------------------------------------------- */
+
+/* The figures as they are now; false: a prediction hides one of them. */
+static bool read_now(const struct look *look, const struct part *part, const char *metrics,
+                     struct track *track)
+{
+    while (metrics) {
+        int row = next_metric(catalog[part->kind], metrics, &metrics);
+        uint32_t at = part->first_figure + (uint32_t)row;
+        if (row < 0 || at >= look->figure_count)
+            continue;
+        const struct figure *figure = &look->figures[at];
+        if (figure->hidden)
+            return false;
+        track->now += figure->known ? figure->value.number : 0;
+        track->known = track->known || figure->known;
+    }
+    return true;
+}
+
+static int64_t interpolate(struct chart_point before, struct chart_point after, uint64_t time_ns)
+{
+    double fraction =
+        ((double)time_ns - (double)before.time_ns) / (double)(after.time_ns - before.time_ns);
+    return before.value + (int64_t)((double)(after.value - before.value) * fraction + 0.5);
+}
+
+/* Replaces a counter's total with its growth in the last second, which is the status bar's window.
+ * A counter that is younger than that is scaled to a second. */
+static bool take_rate(const struct look *look, struct track *track, bool can_fall)
+{
+    const struct chart *chart = track->chart;
+    uint64_t step_ns = chart->step_ns, first_ns = chart->first ? (chart->first + 1) * step_ns : 0;
+    if (look->now_ns < SECOND_NS || look->now_ns < first_ns + LOOK_SAMPLE_NS)
+        return false;
+    uint64_t from_ns = look->now_ns - SECOND_NS > first_ns ? look->now_ns - SECOND_NS : first_ns;
+    uint64_t at = from_ns / step_ns;
+    if (chart->count == 0 || at > chart->count)
+        return false;
+    struct chart_point before = {at * step_ns, at ? chart->samples[at - 1] : 0},
+                       after = {look->now_ns, track->now};
+    if (at < chart->count && before.time_ns + step_ns < after.time_ns)
+        after = (struct chart_point){before.time_ns + step_ns, chart->samples[at]};
+    for (const struct chart_point *point = chart->recent; point < chart->recent + 4; point++)
+        if (point->time_ns > before.time_ns && point->time_ns < after.time_ns)
+            *(point->time_ns <= from_ns ? &before : &after) = *point;
+    if (before.value < 0 || (after.value < before.value && !can_fall))
+        before.value = 0; /* Its process restarted in between. */
+    int64_t start = interpolate(before, after, from_ns);
+    int64_t aligned = interpolate(before, after, look->status.window_start_ns);
+    if (from_ns > before.time_ns && status_is_noise(aligned - start, after.value - before.value))
+        start = aligned;
+    int64_t grown = track->now > start ? track->now - start : 0;
+    track->now = (int64_t)((double)grown * SECOND_NS / (double)(look->now_ns - from_ns) + 0.5);
+    return true;
+}
+
+static bool track_open(const struct look *look, const struct part *part, const char *metrics,
+                       const struct chart *chart, struct track *track)
+{
+    const struct kind *kind = catalog[part->kind];
+    const char *rest;
+    int row = next_metric(kind, metrics, &rest);
+    *track = (struct track){.chart = chart};
+    if (!chart || row < 0 || !read_now(look, part, metrics, track))
+        return false;
+    const struct metric *metric = &kind->metrics[row];
+    track->grows = metric->type == METRIC_COUNTER;
+    track->unit = track->grows && metric->unit != UNIT_SIZE ? UNIT_PER_SECOND : metric->unit;
+    if (track->grows && !(track->known = take_rate(look, track, metric->read_monotonic != NULL)))
+        track->now = 0;
+    return true;
+}
+
+bool track_of(const struct look *look, const struct part *part, unsigned row, struct track *track)
+{
+    const char *metrics = catalog[part->kind]->over_time[row].metric;
+    return track_open(look, part, metrics, find(&look->tracks, 0, part->name, metrics), track);
+}
+
+bool track_named(const struct look *look, const struct part *part, const char *metric,
+                 struct track *track)
+{
+    return track_open(look, part, metric, find(&look->tracks, 0, part->name, metric), track);
+}
+
+const struct part *track_watched(const struct look *look, uint32_t i, struct track *track)
+{
+    const char *name = look->charts[i].name;
+    const struct part *part = look_part_of(look, name);
+    return part && track_open(look, part, strchr(name, '.') + 1, &look->charts[i], track) ? part
+                                                                                          : NULL;
+}
+
+bool track_at(const struct track *track, uint32_t sample, int64_t *value)
+{
+    const struct chart *chart = track->chart;
+    if (sample < chart->first + track->grows || sample >= chart->count)
+        return false;
+    *value = chart->samples[sample];
+    if (!track->grows || *value < 0)
+        return *value >= 0;
+    int64_t grown = *value - chart->samples[sample - 1]; /* less: its process began anew */
+    *value = grown > 0 ? grown * (int64_t)SECOND_NS / (int64_t)chart->step_ns : 0;
+    return true;
+}

@@ -1,0 +1,29 @@
+/* Copies what the requests of each process are doing, and the first server's connections. */
+#include "lab/session/snapshot/processes.h"
+
+#include "sim/sim.h"
+
+void look_processes_take(struct look_processes *processes, const struct world *world)
+{
+    processes->count = processes->connection_count = 0;
+    for (uint32_t id = 0; processes->count < LOOK_MAX_PROCESSES &&
+                          (id = component_next(world, id, KIND_NONE)) != 0;) {
+        struct look_process *process = &processes->list[processes->count];
+        process->id = id;
+        processes->count += route_view_process(world, id, &process->view);
+    }
+    const uint32_t server = component_next(world, 0, KIND_SERVER);
+    struct pool_line_sight connection;
+    for (uint32_t at = 0; processes->connection_count < LOOK_MAX_CONNECTIONS &&
+                          pool_line_sight(world, server, &at, &connection);)
+        if (connection.state != POOL_LINE_CONNECTS)
+            processes->connections[processes->connection_count++] = connection;
+}
+
+struct process_view look_processes_find(const struct look_processes *processes, uint32_t id)
+{
+    for (uint32_t i = 0; i < processes->count; i++)
+        if (processes->list[i].id == id)
+            return processes->list[i].view;
+    return (struct process_view){0};
+}

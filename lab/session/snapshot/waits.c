@@ -1,0 +1,99 @@
+/* Copies from a world who waits for what. */
+#include "lab/session/snapshot/waits.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "sim/kafka/partition_view.h"
+
+/* Also one that is dead, or has no partitions now, belongs to the group that it names. */
+static void share_take(struct look_share *share, const struct world *world, uint32_t log,
+                       uint32_t worker)
+{
+    const struct kind *kind = component_kind(world, worker);
+    const char *name = parameter_text(world, worker, (unsigned)parameter_find(kind, "group"));
+    uint32_t group = partition_group_next(world, log, 0);
+    name = name[0] ? name : component_at(world, worker)->name;
+    while (group && strcmp(partition_group_name(world, group), name) != 0)
+        group = partition_group_next(world, log, group);
+    *share = (struct look_share){.worker = worker, .group = group, .since_ns = TIME_NEVER};
+    for (uint32_t i = 0; group && i < partitions_count(world, log); i++) {
+        const struct partition_reader reader = partition_reader(world, log, group, i);
+        share->unread += !reader.worker;
+        share->unread_lag += reader.worker ? 0 : reader.lag;
+        if (reader.worker != worker)
+            continue;
+        share->partitions++;
+        share->lag += reader.lag;
+        if (reader.lag && reader.since_ns < share->since_ns)
+            share->since_ns = reader.since_ns;
+    }
+}
+
+static void alert_take(struct look_alert *alert, struct world *world)
+{
+    if (!monitor_foremost(world, &alert->view))
+        return;
+    uint32_t id = alert->view.alert;
+    const struct kind *kind = component_kind(world, id);
+    memcpy(alert->name, component_at(world, id)->name, sizeof alert->name);
+    snprintf(alert->expression, sizeof alert->expression, "%s",
+             parameter_text(world, id, (unsigned)parameter_find(kind, "expr")));
+    alert->for_ns = parameter_get(world, id, (unsigned)parameter_find(kind, "for"));
+    alert->down_ns = TIME_NEVER;
+    for (uint32_t part = 0; (part = component_next(world, part, KIND_NONE)) != 0;) {
+        const struct component *component = component_at(world, part);
+        uint64_t down_ns =
+            component->up && !component->paused ? TIME_NEVER : monitor_down_since(world, part);
+        alert->down_ns = down_ns < alert->down_ns ? down_ns : alert->down_ns;
+    }
+}
+
+static void take_rules(struct look_waits *waits, struct world *world)
+{
+    struct alert_view views[WAITS_RULES];
+    waits->rule_count = monitor_alerts(world, views, WAITS_RULES);
+    for (uint32_t i = 0; i < waits->rule_count; i++) {
+        memcpy(waits->rules[i].name, component_at(world, views[i].alert)->name, NAME_BYTES);
+        waits->rules[i].state = views[i].state;
+    }
+}
+
+static void take_scrapes(struct look_waits *waits, struct world *world, uint32_t server)
+{
+    char metric[NAME_BYTES + sizeof ".up"];
+    uint32_t monitor = component_next(world, 0, KIND_MONITOR);
+    if (!monitor || !server)
+        return;
+    int interval = parameter_find(component_kind(world, monitor), "scrape_interval");
+    uint64_t span_ns = (WAITS_SCRAPES - 1) * parameter_get(world, monitor, (unsigned)interval);
+    snprintf(metric, sizeof metric, "%s.up", component_at(world, server)->name);
+    waits->scrape_count =
+        monitor_graph(world, metric, world->now_ns > span_ns ? world->now_ns - span_ns : 0,
+                      world->now_ns, waits->scrapes, WAITS_SCRAPES);
+}
+
+void look_waits_take(struct look_waits *waits, struct world *world,
+                     bool (*hidden)(void *user, const char *metric), void *user)
+{
+    char state[NAME_BYTES + sizeof ".state"];
+    uint32_t log = component_next(world, 0, KIND_KAFKA);
+    uint32_t server = component_next(world, 0, KIND_SERVER);
+    memset(waits, 0, sizeof *waits);
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_BALANCER)) != 0;)
+        waits->backend_count += backend_views(world, id, waits->backends + waits->backend_count,
+                                              WAITS_ROWS - waits->backend_count);
+    for (uint32_t id = 0; log && waits->share_count < WAITS_ROWS &&
+                          (id = component_next(world, id, KIND_WORKER)) != 0;)
+        share_take(&waits->shares[waits->share_count++], world, log, id);
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
+        if (lock_view_line(world, id, &waits->table))
+            break;
+    if (server)
+        queue_view_take(world, server, &waits->queue);
+    alert_take(&waits->alert, world);
+    take_rules(waits, world);
+    take_scrapes(waits, world, server);
+    snprintf(state, sizeof state, "%s.state", waits->alert.name);
+    waits->alert.hidden = waits->alert.name[0] && hidden && hidden(user, state);
+}

@@ -1,0 +1,457 @@
+/* The additions: where each goes in a world, and its lines. */
+#include <stdio.h>
+#include <string.h>
+
+#include "lab/world_edit/add_plans.h"
+#include "lab/world_edit/calls.h"
+#include "lab/world_edit/spring.h"
+#include "lab/world_edit/wiring.h"
+
+static const char *put_visitors(struct plan *plan, const char *to)
+{
+    return put_with(plan, "client", "users", "users-1", "to", to, "op=http rate=200/s");
+}
+
+static const char *put_people(struct plan *plan, const char *to)
+{
+    return put_with(plan, "client", "people", "phones-1", "to", to,
+                    "op=ws connections=200 room=10 send=0.2/s retry=unlimited retry_delay=1s "
+                    "jitter=full permessage-deflate=yes");
+}
+
+#define ORDER_RATE "100/s"
+
+static const char *put_orders(struct plan *plan, const char *key, const char *to, const char *op)
+{
+    char settings[60];
+    snprintf(settings, sizeof settings, "op=%s rate=" ORDER_RATE, op);
+    return put_with(plan, "client", "orders", "shop-1", key, to, settings);
+}
+
+/* The mark is a setting, so it survives undo, saving and sharing, and the user can clear it. */
+void put_placeholder(struct plan *plan, const char *key, const char *to, const char *op)
+{
+    char settings[60];
+    snprintf(settings, sizeof settings, "op=%s rate=" ORDER_RATE " placeholder=yes", op);
+    put_with(plan, "client", "orders", "shop-1", key, to, settings);
+}
+
+static const char *put_web(struct plan *plan, const char *like, const char *settings)
+{
+    char all[LIST_BYTES];
+    snprintf(all, sizeof all, "service=2ms%s", settings);
+    return put_part(plan, "server", like, "app-1", all);
+}
+
+const char *put_site(struct plan *plan, const char *settings)
+{
+    const char *web = put_web(plan, "web", settings);
+    put_visitors(plan, web);
+    return web;
+}
+
+/* --- users and servers ------------------------------------------------------------------------ */
+
+static const char *put_users_of(struct plan *plan, uint32_t to)
+{
+    const struct world *world = plan->world;
+    char list[LIST_BYTES];
+    uint32_t answers = to;
+    for (unsigned i = 0; is_kind(world, answers, KIND_BALANCER) && i < FOLLOWED_MOST; i++)
+        answers = asked_by(world, answers);
+    members_add(&TEXT(list), world, to);
+    if (is_kind(world, to, KIND_RABBITMQ) || is_kind(world, to, KIND_KAFKA))
+        return put_orders(plan, "to", list, is_kind(world, to, KIND_KAFKA) ? "produce" : "publish");
+    if (is_clustered(world, to))
+        return put_orders(plan, "via", list, "set");
+    if (speaks_sql(world, to))
+        return put_orders(plan, "to", name_of(world, master_of(world, to)), "insert");
+    if (is_kind(world, answers, KIND_STORE))
+        return put_orders(plan, "to", name_of(world, master_of(world, to)), "set");
+    if (answers && setting_is(world, answers, "websocket", "yes"))
+        return put_people(plan, name_of(world, to));
+    return put_visitors(plan, name_of(world, to));
+}
+
+void add_users(struct plan *plan, uint32_t chosen)
+{
+    const struct world *world = plan->world;
+    uint32_t to = chosen;
+    if (is_kind(world, chosen, KIND_CLIENT)) {
+        plan_choose(plan, put_like(plan, chosen, "start,placeholder", ""));
+        return;
+    }
+    if (is_kind(world, to, KIND_WORKER) || is_kind(world, to, KIND_SENTINEL))
+        to = asked_by(world, to);
+    if (!to || !component_kind(world, to)->process || is_kind(world, to, KIND_MONITOR) ||
+        is_kind(world, to, KIND_GUEST))
+        to = nearest_of(world, 0, KIND_SERVER);
+    if (to && is_kind(world, to, KIND_SERVER) && balancer_before(world, to))
+        to = balancer_before(world, to);
+    plan_choose(plan, to ? put_users_of(plan, to) : put_site(plan, ""));
+}
+
+/* Those who asked the server ask the balancer from now on. */
+static void put_balancer(struct plan *plan, uint32_t server, const char *list)
+{
+    static const char *const keys[] = {"to", "calls"};
+    const struct world *world = plan->world;
+    bool stays = setting_is(world, server, "websocket", "yes");
+    const char *balancer =
+        put_with(plan, "balancer", "lb", "edge-1", "to", list, stays ? "policy=leastconn" : "");
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
+        for (unsigned i = 0; i < sizeof keys / sizeof *keys; i++)
+            if (strcmp(setting_text(world, id, keys[i]), name_of(world, server)) == 0)
+                put_towards(plan, id, keys[i], balancer);
+    plan_choose(plan, balancer);
+}
+
+void add_second(struct plan *plan, uint32_t chosen)
+{
+    const struct world *world = plan->world;
+    char list[LIST_BYTES];
+    uint32_t server = nearest_of(world, chosen, KIND_SERVER);
+    const char *first = server ? name_of(world, server) : put_web(plan, "web", "");
+    const char *second = server ? put_like(plan, server, "", "") : put_web(plan, "web", "");
+    snprintf(list, sizeof list, "%s,%s", first, second);
+    if (!server)
+        put_visitors(plan, put_with(plan, "balancer", "lb", "edge-1", "to", list, ""));
+    else if (!balancer_before(world, server))
+        put_balancer(plan, server, list);
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_BALANCER)) != 0;)
+        if (server && list_has(setting_text(world, id, "to"), first))
+            plan_line(plan, "set %s to=%s,%s", name_of(world, id), setting_text(world, id, "to"),
+                      second);
+    plan_choose(plan, second);
+}
+
+void add_balancer(struct plan *plan, uint32_t chosen)
+{
+    static const char *const has_two[LANGUAGES] = {"This load balancer already has a standby.",
+                                                   "이 로드 밸런서에는 이미 스탠바이가 있습니다."};
+    const struct world *world = plan->world;
+    uint32_t server = nearest_of(world, chosen, KIND_SERVER);
+    uint32_t balancer = is_kind(world, chosen, KIND_BALANCER) ? chosen
+                        : server                              ? balancer_before(world, server)
+                                                              : 0;
+    if (balancer) {
+        for (uint32_t id = 0; (id = component_next(world, id, KIND_BALANCER)) != 0;)
+            if (*setting_text(world, id, "standby") &&
+                (id == balancer || names_part(world, id, name_of(world, balancer))))
+                plan->refusal = has_two;
+        plan_choose(plan, put_like(plan, balancer, "standby", ""));
+        plan_set(plan, name_of(world, balancer), "standby", plan->chosen);
+    } else if (server) {
+        put_balancer(plan, server, name_of(world, server));
+    } else {
+        const char *web = put_web(plan, "web", "");
+        plan_choose(plan, put_with(plan, "balancer", "lb", "edge-1", "to", web, ""));
+        put_visitors(plan, plan->chosen);
+    }
+}
+
+/* A request holds its thread while it waits for a call. */
+const char *threads_for_calls(const struct world *world, uint32_t server)
+{
+    int threads = parameter_find(catalog[KIND_SERVER], "maxThreads");
+    return parameter_get(world, server, (unsigned)threads) < 50 ? " maxThreads=50" : "";
+}
+
+/* The server and its peers call a new part, and nothing else. */
+static void peers_call(struct plan *plan, uint32_t server, const char *callee, const char *op,
+                       const char *keys)
+{
+    static const char *const others[] = {"via", "cache", "read_from"};
+    const struct world *world = plan->world;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;) {
+        char pairs[COMMAND_BYTES] = "";
+        struct text text = TEXT(pairs);
+        struct callees calls;
+        if (!is_peer(world, server, id))
+            continue;
+        callees_read(&calls, world, id);
+        callees_insert(&calls, 0, callee,
+                       op                           ? op
+                       : database_called(world, id) ? "get"
+                                                    : NULL,
+                       keys);
+        calls.count = 1;
+        callees_add(&text, &calls, world, id);
+        for (unsigned i = 0; i < sizeof others / sizeof *others; i++)
+            if (*setting_text(world, id, others[i]))
+                pair_add(&text, others[i], "");
+        plan_line(plan, "set %s%s%s", name_of(world, id), pairs, threads_for_calls(world, id));
+    }
+}
+
+/* A second tier: it takes over the calls of the server before it. */
+static const char *put_tier(struct plan *plan, uint32_t server)
+{
+    static const char *const keys[] = {"calls",       "via",   "calls_op", "calls_keys",
+                                       "calls_value", "cache", "read_from"};
+    const struct world *world = plan->world;
+    char settings[LIST_BYTES / 2] = "";
+    struct text text = TEXT(settings);
+    for (unsigned i = 0; i < sizeof keys / sizeof *keys && !calls_nobody(world, server); i++) {
+        char value[LIST_BYTES / 4] = "";
+        setting_add(&TEXT(value), world, server, keys[i]);
+        if (*value)
+            pair_add(&text, keys[i], value);
+    }
+    const char *api = put_web(plan, "api", settings);
+    peers_call(plan, server, api, NULL, NULL);
+    return api;
+}
+
+/* A Redis, database or queue that was added before any server came with a client of its own, so
+ * that it had traffic.  The first web server replaces that client, unless the user has
+ * made it their own by changing its rate or sharing its host. */
+static void remove_stand_ins(struct plan *plan, uint32_t backend)
+{
+    const struct world *world = plan->world;
+    for (uint32_t id = 0; backend && (id = component_next(world, id, KIND_CLIENT)) != 0;) {
+        uint32_t host = component_at(world, id)->machine;
+        if (asked_by(world, id) != backend || !setting_is(world, id, "placeholder", "yes") ||
+            !setting_is(world, id, "rate", ORDER_RATE) || !is_alone_on_host(world, id))
+            continue;
+        plan_line(plan, "remove %s", name_of(world, id));
+        plan_line(plan, "remove %s", name_of(world, host));
+    }
+}
+
+static bool is_plain_redis(const struct world *world, uint32_t id)
+{
+    return is_kind(world, id, KIND_STORE) && !is_clustered(world, id);
+}
+
+static bool is_first_broker(const struct world *world, uint32_t id)
+{
+    return (is_kind(world, id, KIND_RABBITMQ) || is_kind(world, id, KIND_KAFKA)) &&
+           !*setting_text(world, id, "join");
+}
+
+/* The chosen component if it fits, or else the newest one that does, as its primary. */
+static uint32_t backend_of(const struct world *world, uint32_t chosen,
+                           bool (*fits)(const struct world *world, uint32_t id))
+{
+    uint32_t found = fits(world, chosen) ? chosen : 0;
+    for (uint32_t id = 0; !fits(world, chosen) && (id = component_next(world, id, KIND_NONE)) != 0;)
+        found = fits(world, id) ? id : found;
+    return found ? master_of(world, found) : 0;
+}
+
+/* A web server with its own users.  The first one uses the database, Redis and queue that exist, so
+ * the order in which they were added does not matter. */
+static const char *put_new_site(struct plan *plan, uint32_t at)
+{
+    const struct world *world = plan->world;
+    char settings[LIST_BYTES / 2] = "", brokers[LIST_BYTES / 4] = "";
+    struct text text = TEXT(settings);
+    bool first = !component_next(world, 0, KIND_SERVER);
+    uint32_t database = first || speaks_sql(world, at) ? backend_of(world, at, speaks_sql) : 0;
+    uint32_t redis = first || is_plain_redis(world, at) ? backend_of(world, at, is_plain_redis) : 0;
+    uint32_t queue = first ? backend_of(world, at, is_first_broker) : 0;
+    if (queue)
+        members_add(&TEXT(brokers), world, queue);
+    if (first) {
+        remove_stand_ins(plan, queue);
+        remove_stand_ins(plan, database);
+        remove_stand_ins(plan, redis);
+    }
+    if (first && database && redis)
+        put_empty_again(plan, redis);
+    if (database)
+        return put_site_before(plan, name_of(world, database), redis ? name_of(world, redis) : NULL,
+                               brokers);
+    if (redis || is_clustered(world, at))
+        text_printf(&text, " %s=%s calls_op=set calls_keys=unique", redis ? "calls" : "via",
+                    name_of(world, redis ? redis : master_of(world, at)));
+    if (queue)
+        pair_add(&text, "publish", brokers);
+    return put_site(plan, settings);
+}
+
+void add_web(struct plan *plan, uint32_t chosen)
+{
+    const struct world *world = plan->world;
+    uint32_t at = is_kind(world, chosen, KIND_CLIENT) ? asked_by(world, chosen) : chosen;
+    if (is_kind(world, at, KIND_BALANCER) && is_kind(world, asked_by(world, at), KIND_SERVER)) {
+        add_second(plan, at);
+    } else if (is_kind(world, at, KIND_SERVER) && !setting_is(world, at, "websocket", "yes") &&
+               !runs_routes(world, at)) {
+        plan_choose(plan, put_tier(plan, at));
+    } else if (is_kind(world, at, KIND_WORKER) && calls_nobody(world, at) &&
+               component_next(world, 0, KIND_SERVER)) {
+        plan_choose(plan, put_web(plan, "api", ""));
+        plan_set(plan, name_of(world, at), "calls", plan->chosen);
+    } else {
+        plan_choose(plan, put_new_site(plan, at));
+    }
+}
+
+void add_chat(struct plan *plan, uint32_t chosen)
+{
+    const struct world *world = plan->world;
+    bool stores = is_kind(world, chosen, KIND_STORE) && !is_clustered(world, chosen);
+    const char *hub = stores ? name_of(world, master_of(world, chosen))
+                             : put_part(plan, "store", "hub", "redis-1", "save=\"\"");
+    plan_choose(
+        plan, put_with(plan, "server", "chat", "app-1", "bus", hub, "stack=tomcat websocket=yes"));
+    put_people(plan, plan->chosen);
+}
+
+/* --- Redis ------------------------------------------------------------------------------------ */
+
+#define AT_ONCE "repl-diskless-sync-delay=0" /* else a new replica waits five seconds */
+
+static const char *put_cache(struct plan *plan, uint32_t chosen)
+{
+    const struct world *world = plan->world;
+    const char *cache = put_part(plan, "store", "cache", "redis-1", "");
+    uint32_t at = nearest_of(world, chosen, KIND_SERVER);
+    if (is_kind(world, chosen, KIND_WORKER) && calls_nobody(world, chosen)) {
+        plan_set(plan, name_of(world, chosen), "calls", cache);
+        return cache;
+    }
+    if (put_in_front(plan, database_near(world, chosen ? chosen : at), cache))
+        return cache;
+    for (unsigned i = 0; at && i < FOLLOWED_MOST; i++, at = asked_by(world, at))
+        if (is_kind(world, at, KIND_SERVER) && calls_nobody(world, at)) {
+            peers_call(plan, at, cache, "set", "unique");
+            return cache;
+        }
+    put_placeholder(plan, "to", cache, "set");
+    return cache;
+}
+
+void add_cache(struct plan *plan, uint32_t chosen)
+{
+    plan_choose(plan, put_cache(plan, chosen));
+}
+
+/* The master that gets a replica or Sentinels; *id is 0 when it is new. */
+static const char *need_master(struct plan *plan, uint32_t chosen, uint32_t *id)
+{
+    static const char *const in_cluster[LANGUAGES] = {
+        "A Redis Cluster has its own replicas and failover. Select another Redis instance.",
+        "Redis Cluster는 레플리카와 페일오버를 직접 관리합니다. 다른 Redis를 선택하세요."};
+    uint32_t store = nearest_of(plan->world, chosen, KIND_STORE);
+    if (is_clustered(plan->world, store))
+        plan->refusal = in_cluster;
+    *id = store ? master_of(plan->world, store) : 0;
+    return *id ? name_of(plan->world, *id) : put_cache(plan, chosen);
+}
+
+static const char *put_replica(struct plan *plan, const char *master, uint32_t id)
+{
+    char more[NAME_BYTES + 60];
+    snprintf(more, sizeof more, " replicaof=%s", master);
+    if (!id || !setting_is(plan->world, id, "repl-diskless-sync-delay", "0"))
+        plan_line(plan, "set %s " AT_ONCE, master);
+    return id ? put_like(plan, id, "replicaof,config-file", more)
+              : put_part(plan, "store", master, "redis-1", more + 1);
+}
+
+void add_replica(struct plan *plan, uint32_t chosen)
+{
+    const struct world *world = plan->world;
+    uint32_t id = database_near(world, chosen ? chosen : component_next(world, 0, KIND_SERVER));
+    if (id) {
+        put_standby(plan, id);
+        if (!plan->is_design)
+            spring_prepare_for_replica(plan, id);
+        return;
+    }
+    const char *master = need_master(plan, chosen, &id);
+    put_replica(plan, master, id);
+    plan_choose(plan, master); /* it is the one to break */
+}
+
+static void callers_follow(struct plan *plan, const char *master, const char *sentinels)
+{
+    static const char *const buses[] = {"bus", "subscribe", "publish", "cache", "sessions"};
+    const struct world *world = plan->world;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
+        const char *key = is_kind(world, id, KIND_CLIENT)   ? "to"
+                          : is_kind(world, id, KIND_SERVER) ? "calls"
+                                                            : NULL;
+        if (key && list_has(setting_text(world, id, key), master) &&
+            !*setting_text(world, id, "via"))
+            plan_set(plan, name_of(world, id), "via", sentinels);
+        for (unsigned i = 0; i < sizeof buses / sizeof *buses; i++)
+            if (strcmp(setting_text(world, id, buses[i]), master) == 0)
+                plan_set(plan, name_of(world, id), buses[i], sentinels);
+    }
+}
+
+void add_sentinels(struct plan *plan, uint32_t chosen)
+{
+    static const char *const watched[LANGUAGES] = {"Sentinel already monitors this Redis instance.",
+                                                   "이 Redis는 이미 Sentinel이 감시하고 있습니다."};
+    static const char *const no_redis[LANGUAGES] = {
+        "Add a Redis cache first. Sentinel needs one to monitor.",
+        "감시할 Redis 캐시를 먼저 추가하세요."};
+    const struct world *world = plan->world;
+    char list[3 * NAME_BYTES] = "";
+    struct text text = TEXT(list);
+    uint32_t master;
+    bool copied = false;
+    const char *name = need_master(plan, chosen, &master);
+    if (!master) {
+        plan->refusal = no_redis;
+        return;
+    }
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_SENTINEL)) != 0;)
+        if (asked_by(world, id) && master_of(world, asked_by(world, id)) == master)
+            plan->refusal = watched;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE)) != 0;)
+        copied = copied || (id != master && master_of(world, id) == master);
+    if (!copied)
+        put_replica(plan, name, master);
+    for (unsigned i = 0; i < 3; i++) {
+        text_add(&text, i ? "," : "");
+        text_add(&text, put_with(plan, "sentinel", "s1", "sentinel-1", "watch", name,
+                                 "quorum=2 down-after-milliseconds=5000"));
+    }
+    callers_follow(plan, name, list);
+    plan_choose(plan, name);
+}
+
+void add_cluster(struct plan *plan, uint32_t chosen)
+{
+    static const char *const has_one[LANGUAGES] = {"This system already has a Redis Cluster.",
+                                                   "이미 Redis Cluster가 있습니다."};
+    const struct world *world = plan->world;
+    const char *nodes[6];
+    char masters[3 * NAME_BYTES];
+    uint32_t server = nearest_of(world, chosen, KIND_SERVER);
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE)) != 0;)
+        if (is_clustered(world, id))
+            plan->refusal = has_one;
+    for (unsigned i = 0; i < 6; i++)
+        nodes[i] = put_part(plan, "store", "n1", "redis-1",
+                            "cluster-enabled=yes cluster-node-timeout=5s " AT_ONCE);
+    snprintf(masters, sizeof masters, "%s,%s,%s", nodes[0], nodes[1], nodes[2]);
+    plan_line(plan, "cluster create %s replicas=%s,%s,%s", masters, nodes[3], nodes[4], nodes[5]);
+    if (!server || !calls_nobody(world, server))
+        put_placeholder(plan, "via", masters, "set");
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;)
+        if (calls_nobody(world, server) && is_peer(world, server, id))
+            plan_line(plan, "set %s via=%s calls_op=set calls_keys=unique", name_of(world, id),
+                      masters);
+    plan_choose(plan, nodes[0]);
+}
+
+/* --- the monitor ------------------------------------------------------------------------------ */
+
+void add_monitor(struct plan *plan, uint32_t chosen)
+{
+    static const char *const has_one[LANGUAGES] = {"This system already has Prometheus.",
+                                                   "이미 Prometheus가 있습니다."};
+    (void)chosen;
+    if (component_next(plan->world, 0, KIND_MONITOR))
+        plan->refusal = has_one;
+    put_part(plan, "monitor", "prom", "ops-1",
+             "scrape_interval=5s scrape_timeout=2s evaluation_interval=5s group_wait=5s");
+    plan_line(plan, "alert %s \"up == 0\" for=10s", plan_new_name(plan, "down"));
+}

@@ -1,0 +1,266 @@
+/* The additions around a database: itself, its replica, PgBouncer, and a cache in front of it. */
+#include <stdio.h>
+#include <string.h>
+
+#include "lab/world_edit/add_plans.h"
+#include "lab/world_edit/calls.h"
+#include "lab/world_edit/wiring.h"
+#include "sim/sql/table.h"
+
+/* Each request reads two of these rows and inserts one.  At 200 requests a second, that keeps the
+ * database's two cores 75% busy without a cache and 25% busy with one. */
+#define HOT_ROWS          "500"
+#define DATABASE_SETTINGS "statement_cost=2.5ms"
+
+uint32_t database_near(const struct world *world, uint32_t chosen)
+{
+    for (unsigned i = 0; chosen && i < FOLLOWED_MOST; i++) {
+        uint32_t called = database_called(world, chosen);
+        if (is_database(world, chosen))
+            return master_of(world, chosen);
+        if (is_kind(world, chosen, KIND_STORE))
+            break;
+        chosen = called ? called : asked_by(world, chosen);
+    }
+    return 0;
+}
+
+/* The last tier of web servers behind the chosen part; 0: none that can take one more call. */
+static uint32_t server_for_database(const struct world *world, uint32_t chosen)
+{
+    uint32_t server = nearest_of(world, chosen, KIND_SERVER), at = server;
+    for (unsigned i = 0; at && i < FOLLOWED_MOST; i++, at = asked_by(world, at))
+        if (is_kind(world, at, KIND_SERVER))
+            server = at;
+    return !server || runs_routes(world, server) || setting_is(world, server, "websocket", "yes") ||
+                   (*setting_text(world, server, "via") && !*setting_text(world, server, "calls"))
+               ? 0
+               : server;
+}
+
+/* The workers of these brokers that call nothing yet insert a row for each message.  Returns
+ * whether any of their workers writes to the database. */
+static bool workers_write(struct plan *plan, const char *brokers, const char *database)
+{
+    const struct world *world = plan->world;
+    bool any = false;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_WORKER)) != 0;) {
+        if (!list_has(brokers, name_of(world, asked_by(world, id))))
+            continue;
+        if (calls_nobody(world, id))
+            plan_set(plan, name_of(world, id), "calls", database);
+        any |= calls_nobody(world, id) || list_has(setting_text(world, id, "calls"), database);
+    }
+    return any;
+}
+
+const char *put_site_before(struct plan *plan, const char *database, const char *cache,
+                            const char *queue)
+{
+    char settings[LIST_BYTES / 2] = "";
+    struct text text = TEXT(settings);
+    text_printf(&text, " calls=%s,%s", database, database);
+    if (workers_write(plan, queue, database))
+        text_add(&text, " calls_op=select calls_keys=" HOT_ROWS);
+    else
+        text_printf(&text,
+                    ",%s calls_op=select,select,insert calls_keys=" HOT_ROWS "," HOT_ROWS ",unique",
+                    database);
+    if (*queue)
+        pair_add(&text, "publish", queue);
+    if (cache)
+        pair_add(&text, "cache", cache);
+    return put_site(plan, settings);
+}
+
+/* Returns the Redis that is the server's only backend, or 0. */
+static uint32_t only_redis(const struct world *world, uint32_t server)
+{
+    uint32_t redis = component_find(world, setting_text(world, server, "calls"));
+    return is_kind(world, redis, KIND_STORE) && !is_clustered(world, redis) &&
+                   !*setting_text(world, server, "cache")
+               ? redis
+               : 0;
+}
+
+/* That Redis becomes the cache in front of the server's new database. */
+static void redis_becomes_cache(struct text *pairs, struct callees *calls,
+                                const struct world *world, uint32_t server)
+{
+    const char *sentinels = setting_text(world, server, "via");
+    uint32_t redis = only_redis(world, server);
+    if (!redis)
+        return;
+    pair_add(pairs, "cache", *sentinels ? sentinels : name_of(world, redis));
+    if (*sentinels)
+        pair_add(pairs, "via", "");
+    callees_remove(calls, 0);
+}
+
+static void servers_call(struct plan *plan, uint32_t chosen, const char *database)
+{
+    const struct world *world = plan->world;
+    uint32_t server = server_for_database(world, chosen);
+    bool queued = server && workers_write(plan, setting_text(world, server, "publish"), database);
+    if (!server)
+        put_placeholder(plan, "to", database, "insert");
+    else if (only_redis(world, server))
+        put_empty_again(plan, only_redis(world, server));
+    for (uint32_t id = 0; server && (id = component_next(world, id, KIND_SERVER)) != 0;) {
+        char pairs[COMMAND_BYTES] = "";
+        struct text text = TEXT(pairs);
+        struct callees calls;
+        if (!is_peer(world, server, id))
+            continue;
+        callees_read(&calls, world, id);
+        redis_becomes_cache(&text, &calls, world, id);
+        callees_insert(&calls, calls.count, database, "select", HOT_ROWS);
+        callees_insert(&calls, calls.count, database, "select", HOT_ROWS);
+        if (!queued)
+            callees_insert(&calls, calls.count, database, "insert", "unique");
+        callees_add(&text, &calls, world, id);
+        plan_line(plan, "set %s%s%s", name_of(world, id), pairs, threads_for_calls(world, id));
+    }
+}
+
+void add_mysql(struct plan *plan, uint32_t chosen)
+{
+    plan_choose(plan, put_part(plan, "mysql", "db", "mysql-1", DATABASE_SETTINGS));
+    servers_call(plan, chosen, plan->chosen);
+}
+
+void add_postgres(struct plan *plan, uint32_t chosen)
+{
+    plan_choose(plan, put_part(plan, "postgres", "db", "pg-1", DATABASE_SETTINGS));
+    servers_call(plan, chosen, plan->chosen);
+}
+
+void put_standby(struct plan *plan, uint32_t primary)
+{
+    char more[NAME_BYTES + 20];
+    snprintf(more, sizeof more, " replicaof=%s", name_of(plan->world, primary));
+    put_like(plan, primary, "replicaof,synchronous_standby_names,rpl_semi_sync_source_enabled",
+             more);
+    plan_choose(plan, name_of(plan->world, primary)); /* it is the one to break */
+}
+
+/* --- PgBouncer and endpoints ------------------------------------------------------------------ */
+
+static void callers_turn(struct plan *plan, const char *from, const char *to)
+{
+    const struct world *world = plan->world;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
+        bool single = is_kind(world, id, KIND_CLIENT) || is_kind(world, id, KIND_PGBOUNCER);
+        const char *key = single ? "to" : "calls";
+        const char *list = setting_text(world, id, key);
+        char name[NAME_BYTES], turned[LIST_BYTES] = "";
+        struct text text = TEXT(turned);
+        if (is_kind(world, id, KIND_TABLE) && strcmp(table_target(world, id), from) == 0)
+            plan_set(plan, name_of(world, id), "to", to);
+        if (!list_has(list, from))
+            continue;
+        while (text_list_next(&list, name, sizeof name)) {
+            text_add(&text, text.used ? "," : "");
+            text_add(&text, strcmp(name, from) == 0 ? to : name);
+        }
+        put_towards(plan, id, key, turned);
+    }
+}
+
+/* Returns the endpoint whose target is this database, or 0. */
+static uint32_t endpoint_before(const struct world *world, const char *database)
+{
+    uint32_t id = 0;
+    while ((id = component_next(world, id, KIND_ENDPOINT)) != 0 && !names_part(world, id, database))
+        continue;
+    return id;
+}
+
+void add_endpoint(struct plan *plan, uint32_t chosen)
+{
+    static const char *const has_one[LANGUAGES] = {
+        "This database already has an endpoint.",
+        "이 데이터베이스에는 이미 엔드포인트가 있습니다."};
+    const struct world *world = plan->world;
+    uint32_t id = database_near(world, chosen), replica = 0;
+    for (uint32_t other = 0; (other = component_next(world, other, KIND_NONE)) != 0;) {
+        if (!id && is_database(world, other))
+            id = master_of(world, other);
+        if (id && other != id && master_of(world, other) == id)
+            replica = other;
+    }
+    const char *primary =
+        id ? name_of(world, id) : put_part(plan, "postgres", "db", "pg-1", DATABASE_SETTINGS);
+    if (id && endpoint_before(world, primary))
+        plan->refusal = has_one;
+    if (!id)
+        put_with(plan, "postgres", "db", "pg-1", "replicaof", primary, DATABASE_SETTINGS);
+    else if (!replica)
+        put_standby(plan, id);
+    const char *endpoint =
+        put_with(plan, "endpoint", "writer", "dns-1", "to", primary, "failover_after=10s");
+    if (id)
+        callers_turn(plan, primary, endpoint);
+    else
+        servers_call(plan, chosen, endpoint);
+    plan_choose(plan, primary); /* The user will want to break the primary next. */
+}
+
+void add_bouncer(struct plan *plan, uint32_t chosen)
+{
+    static const char *const has_one[LANGUAGES] = {
+        "This PostgreSQL server already uses PgBouncer.",
+        "이 PostgreSQL 앞에는 이미 PgBouncer가 있습니다."};
+    const struct world *world = plan->world;
+    uint32_t near = database_near(world, chosen);
+    uint32_t id =
+        is_kind(world, near, KIND_POSTGRES) ? near : component_next(world, 0, KIND_POSTGRES);
+    const char *database = id ? name_of(world, master_of(world, id))
+                              : put_part(plan, "postgres", "db", "pg-1", DATABASE_SETTINGS);
+    if (id && endpoint_before(world, database))
+        database = name_of(world, endpoint_before(world, database));
+    for (uint32_t other = 0; (other = component_next(world, other, KIND_PGBOUNCER)) != 0;)
+        if (id && names_part(world, other, database))
+            plan->refusal = has_one;
+    plan_choose(plan, put_with(plan, "pgbouncer", "bouncer", "pooler-1", "to", database,
+                               "pool_mode=transaction"));
+    if (id)
+        callers_turn(plan, database, plan->chosen);
+    else
+        servers_call(plan, chosen, plan->chosen);
+}
+
+/* --- a cache in front ------------------------------------------------------------------------- */
+
+/* A server that only writes gets something to read. */
+static void reads_add(struct callees *calls, const char *database)
+{
+    unsigned first = calls->count;
+    for (unsigned i = calls->count; i-- > 0;) {
+        if (strcmp(calls->at[i].name, database) != 0)
+            continue;
+        if (strcmp(calls->at[i].values[CALL_OP], "select") == 0)
+            return;
+        first = i;
+    }
+    callees_insert(calls, first, database, "select", HOT_ROWS);
+}
+
+bool put_in_front(struct plan *plan, uint32_t database, const char *cache)
+{
+    const struct world *world = plan->world;
+    bool any = false;
+    for (uint32_t id = 0; database && (id = component_next(world, id, KIND_SERVER)) != 0;) {
+        uint32_t called = database_called(world, id);
+        char pairs[COMMAND_BYTES] = "";
+        struct callees calls;
+        if (database_near(world, called) != database || *setting_text(world, id, "cache"))
+            continue;
+        callees_read(&calls, world, id);
+        reads_add(&calls, name_of(world, called));
+        callees_add(&TEXT(pairs), &calls, world, id);
+        plan_line(plan, "set %s cache=%s%s", name_of(world, id), cache, pairs);
+        any = true;
+    }
+    return any;
+}

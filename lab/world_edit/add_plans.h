@@ -1,0 +1,50 @@
+/*
+ * The plan of each addition, for their table.  `chosen` is a part, or 0.
+ */
+#ifndef LAB_WORLD_EDIT_ADD_PLANS_H
+#define LAB_WORLD_EDIT_ADD_PLANS_H
+
+#include "lab/world_edit/plan.h"
+
+void add_users(struct plan *plan, uint32_t chosen);
+void add_second(struct plan *plan, uint32_t chosen);
+void add_balancer(struct plan *plan, uint32_t chosen);
+void add_web(struct plan *plan, uint32_t chosen);
+void add_chat(struct plan *plan, uint32_t chosen);
+void add_cache(struct plan *plan, uint32_t chosen);
+void add_replica(struct plan *plan, uint32_t chosen);
+void add_sentinels(struct plan *plan, uint32_t chosen);
+void add_cluster(struct plan *plan, uint32_t chosen);
+void add_queue(struct plan *plan, uint32_t chosen);
+void add_quorum_queue(struct plan *plan, uint32_t chosen);
+void add_kafka(struct plan *plan, uint32_t chosen);
+void add_worker(struct plan *plan, uint32_t chosen);
+void add_pubsub(struct plan *plan, uint32_t chosen);
+void add_monitor(struct plan *plan, uint32_t chosen);
+void add_mysql(struct plan *plan, uint32_t chosen);
+void add_postgres(struct plan *plan, uint32_t chosen);
+void add_bouncer(struct plan *plan, uint32_t chosen);
+void add_endpoint(struct plan *plan, uint32_t chosen);
+
+/* --- what the plans share --------------------------------------------------------------------- */
+
+/* Adds three joined RabbitMQ nodes or Kafka brokers, selects the first, and lists their names. */
+void put_brokers(struct plan *plan, enum kind_id kind, const char *settings, struct text *names);
+/* A web server with its users; `settings` begins with a blank. */
+const char *put_site(struct plan *plan, const char *settings);
+/* The same for a server that uses a database.  `cache` may be NULL.  If it publishes to `queue`
+ * (which may be ""), the workers of that queue do the writing. */
+const char *put_site_before(struct plan *plan, const char *database, const char *cache,
+                            const char *queue);
+/* A client that writes directly to a component.  `key` is "to" or "via". */
+/* Adds a client that gives a backend traffic until the first web server replaces it. */
+void put_placeholder(struct plan *plan, const char *key, const char *to, const char *op);
+/* " maxThreads=50" for a server that has too few to wait for calls, or "". */
+const char *threads_for_calls(const struct world *world, uint32_t server);
+/* The primary that the part is, copies, or reaches by its calls; 0: none. */
+uint32_t database_near(const struct world *world, uint32_t chosen);
+void put_standby(struct plan *plan, uint32_t primary);
+/* The servers of this database read through the cache.  False: none is left without one. */
+bool put_in_front(struct plan *plan, uint32_t database, const char *cache);
+
+#endif

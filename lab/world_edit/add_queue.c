@@ -1,0 +1,116 @@
+/* The additions around a queue: its brokers, its producer and its workers. */
+#include <stdio.h>
+#include <string.h>
+
+#include "lab/world_edit/add_plans.h"
+#include "lab/world_edit/calls.h"
+#include "lab/world_edit/wiring.h"
+
+/* It calls the chosen part for each message, if that takes calls. */
+static const char *put_worker(struct plan *plan, const char *from, bool log, uint32_t chosen)
+{
+    const struct world *world = plan->world;
+    char settings[NAME_BYTES + 100];
+    bool calls = is_kind(world, chosen, KIND_SERVER) || is_kind(world, chosen, KIND_BALANCER) ||
+                 speaks_sql(world, chosen) ||
+                 (is_kind(world, chosen, KIND_STORE) && !is_clustered(world, chosen));
+    /* The settings of a design change threads=, so its workers do not get concurrency=. */
+    const char *listener = plan->is_design ? (log ? "threads=4" : "threads=4 prefetch=10")
+                                           : (log ? "concurrency=6 commit=batch" : "threads=4");
+    snprintf(settings, sizeof settings, "work=4ms %s%s%s%s", listener,
+             log ? " group=mail auto-offset-reset=earliest" : "", calls ? " calls=" : "",
+             calls ? name_of(world, master_of(world, chosen)) : "");
+    return put_with(plan, "worker", "mail", "worker-1", "from", from, settings);
+}
+
+/* The server publishes a message instead of its last insert.  Returns that database, or 0. */
+static uint32_t publish_from(struct plan *plan, uint32_t server, const char *brokers)
+{
+    const struct world *world = plan->world;
+    char pairs[COMMAND_BYTES] = "";
+    struct callees calls;
+    callees_read(&calls, world, server);
+    const struct callee *last = &calls.at[calls.count ? calls.count - 1 : 0];
+    uint32_t database = component_find(world, last->name);
+    bool moves = calls.count > 1 && speaks_sql(world, database) &&
+                 strcmp(last->values[CALL_OP], "insert") == 0;
+    if (moves) {
+        callees_remove(&calls, calls.count - 1);
+        callees_add(&TEXT(pairs), &calls, world, server);
+    }
+    plan_line(plan, "set %s publish=%s%s", name_of(world, server), brokers, pairs);
+    return moves ? database : 0;
+}
+
+/* The web servers feed a new queue.  If they cannot, because they already publish or because their
+ * routes replace publish=, the queue gets a client of its own. */
+static void put_producer_and_worker(struct plan *plan, const char *brokers, bool log,
+                                    uint32_t chosen)
+{
+    const struct world *world = plan->world;
+    uint32_t server = nearest_of(world, chosen, KIND_SERVER), database = 0;
+    if (!server || setting_is(world, server, "websocket", "yes") ||
+        *setting_text(world, server, "publish") || *setting_text(world, server, "bus") ||
+        runs_routes(world, server)) {
+        put_placeholder(plan, "to", brokers, log ? "produce" : "publish");
+        put_worker(plan, brokers, log, speaks_sql(world, chosen) ? 0 : chosen);
+        return;
+    }
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;)
+        if (is_peer(world, server, id))
+            database = publish_from(plan, id, brokers);
+    put_worker(plan, brokers, log, database);
+}
+
+void add_queue(struct plan *plan, uint32_t chosen)
+{
+    plan_choose(plan, put_part(plan, "rabbitmq", "mq", "rabbit-1", ""));
+    put_producer_and_worker(plan, plan->chosen, false, chosen);
+}
+
+void put_brokers(struct plan *plan, enum kind_id kind, const char *settings, struct text *names)
+{
+    const char *like = kind == KIND_KAFKA ? "k1" : "q1";
+    const char *host = kind == KIND_KAFKA ? "kafka-1" : "rabbit-1";
+    plan_choose(plan, put_part(plan, catalog[kind]->name, like, host, settings));
+    text_add(names, plan->chosen);
+    for (unsigned i = 0; i < 2; i++)
+        text_printf(names, ",%s",
+                    put_with(plan, catalog[kind]->name, like, host, "join", plan->chosen, ""));
+}
+
+void add_quorum_queue(struct plan *plan, uint32_t chosen)
+{
+    char nodes[3 * NAME_BYTES] = "";
+    put_brokers(plan, KIND_RABBITMQ, "type=quorum", &TEXT(nodes));
+    put_producer_and_worker(plan, nodes, false, chosen);
+}
+
+void add_kafka(struct plan *plan, uint32_t chosen)
+{
+    char brokers[3 * NAME_BYTES] = "";
+    put_brokers(plan, KIND_KAFKA, "partitions=6 replication.factor=3", &TEXT(brokers));
+    put_producer_and_worker(plan, brokers, true, chosen);
+}
+
+void add_worker(struct plan *plan, uint32_t chosen)
+{
+    const struct world *world = plan->world;
+    char words[LIST_BYTES] = "";
+    struct text text = TEXT(words);
+    uint32_t worker = nearest_of(world, chosen, KIND_WORKER);
+    uint32_t queue = nearest_of(world, chosen, KIND_RABBITMQ);
+    queue = queue ? queue : nearest_of(world, chosen, KIND_KAFKA);
+    if (worker) {
+        /* Without a group each worker would read the whole log. */
+        if (is_kind(world, asked_by(world, worker), KIND_KAFKA) &&
+            !*setting_text(world, worker, "group"))
+            pair_add(&text, "group", name_of(world, worker));
+        plan_choose(plan, put_like(plan, worker, "", words));
+    } else if (queue) {
+        members_add(&text, world, queue);
+        plan_choose(plan, put_worker(plan, words, is_kind(world, queue, KIND_KAFKA), 0));
+    } else {
+        add_queue(plan, chosen);
+    }
+}

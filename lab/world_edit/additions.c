@@ -1,0 +1,104 @@
+/* The table of the components that the add menu offers. */
+#include "lab/world_edit/add.h"
+
+#include "lab/world_edit/add_plans.h"
+#include "lab/world_edit/spring.h"
+#include "lab/world_edit/wiring.h"
+
+/* clang-format off */
+static const char *const traffic[] = {"Traffic", "트래픽"}, *const data[] = {"Data", "데이터"},
+                  *const messaging[] = {"Messaging", "메시징"}, *const monitoring[] = {"Monitoring", "모니터링"};
+
+const struct addition additions[ADDITIONS] = {
+    [ADD_USERS] = {add_users, traffic, {"Client", "클라이언트"},
+        {"Sends requests and counts the failures.", "요청을 보내고 실패를 집계합니다."}},
+    [ADD_WEB] = {add_web, traffic, {"Web server", "웹 서버"},
+        {"Serves HTTP requests.", "HTTP 요청을 처리합니다."}},
+    [ADD_SECOND] = {add_second, traffic, {"Another web server", "웹 서버 증설"},
+        {"Adds a server, and a load balancer if needed.", "서버를 1대 늘립니다(로드 밸런서 자동 추가)."}},
+    [ADD_BALANCER] = {add_balancer, traffic, {"Load balancer", "로드 밸런서"},
+        {"Balances load. A second one is a standby.", "요청을 분산합니다. 2대면 이중화됩니다."}},
+    [ADD_CHAT] = {add_chat, traffic, {"Chat", "채팅"},
+        {"200 users chat in rooms over WebSockets.", "사용자 200명이 WebSocket으로 채팅합니다."}},
+    [ADD_CACHE] = {add_cache, data, {"Redis cache", "Redis 캐시"},
+        {"Caches database reads, or stores data on its own.", "DB 조회 캐시 또는 단독 저장소로 씁니다."}},
+    [ADD_MYSQL] = {add_mysql, data, {"MySQL", "MySQL"},
+        {"A relational database for the web servers.", "웹 서버가 사용할 관계형 데이터베이스입니다."}},
+    [ADD_POSTGRES] = {add_postgres, data, {"PostgreSQL", "PostgreSQL"},
+        {"A relational database for the web servers.", "웹 서버가 사용할 관계형 데이터베이스입니다."}},
+    [ADD_REPLICA] = {add_replica, data, {"Replica", "레플리카"},
+        {"Replicates asynchronously, without failover.", "비동기로 복제합니다. 자동 페일오버는 없습니다."}},
+    [ADD_SENTINELS] = {add_sentinels, data, {"Redis Sentinel", "Redis Sentinel"},
+        {"Three Sentinels promote a replica on failure.", "장애 시 Sentinel 3대가 레플리카를 승격합니다."}},
+    [ADD_CLUSTER] = {add_cluster, data, {"Redis Cluster", "Redis Cluster"},
+        {"Three sharded masters, each with a replica.", "마스터 3대로 샤딩하고 각각 레플리카를 둡니다."}},
+    [ADD_BOUNCER] = {add_bouncer, data, {"PgBouncer", "PgBouncer"},
+        {"Pools 20 PostgreSQL connections for all callers.", "PostgreSQL 커넥션 20개를 풀링합니다."}},
+    [ADD_ENDPOINT] = {add_endpoint, data, {"Database failover", "DB 페일오버"},
+        {"Promotes a replica after 10 s and points DNS at it.",
+         "10초 뒤 레플리카를 승격하고 DNS가 이를 가리키게 합니다."}},
+    [ADD_QUEUE] = {add_queue, messaging, {"RabbitMQ", "RabbitMQ"},
+        {"Queues the web server's messages for a worker.", "웹 서버의 메시지를 워커에 전달하는 큐입니다."}},
+    [ADD_QUORUM_QUEUE] = {add_quorum_queue, messaging, {"Quorum queue", "쿼럼 큐"},
+        {"Three RabbitMQ nodes replicate one queue.", "RabbitMQ 노드 3대가 큐를 복제합니다."}},
+    [ADD_KAFKA] = {add_kafka, messaging, {"Kafka", "Kafka"},
+        {"Three brokers replicate one topic.", "브로커 3대가 토픽을 복제합니다."}},
+    [ADD_WORKER] = {add_worker, messaging, {"Worker", "워커"},
+        {"Adds a consumer to the queue.", "큐의 컨슈머를 하나 늘립니다."}},
+    [ADD_PUBSUB] = {add_pubsub, messaging, {"Redis Pub/Sub", "Redis Pub/Sub"},
+        {"Relays messages between chat servers.", "채팅 서버 사이에 메시지를 전달합니다."}},
+    [ADD_MONITOR] = {add_monitor, monitoring, {"Prometheus", "Prometheus"},
+        {"Alerts when a component is down.", "구성 요소가 다운되면 알림을 보냅니다."}},
+};
+/* clang-format on */
+
+void plan_add(struct plan *plan, const struct world *world, enum addition_id what,
+              const char *chosen)
+{
+    uint32_t id = component_find(world, chosen);
+    /* A machine stands for the first part on it. */
+    uint32_t machine = is_kind(world, id, KIND_MACHINE) ? id : 0;
+    for (uint32_t on = 0; id == machine && (on = component_next(world, on, KIND_NONE)) != 0;)
+        if (machine && on != machine && component_at(world, on)->machine == machine)
+            id = on;
+    plan_begin(plan, world);
+    additions[what].plan(plan, id);
+    spring_complete_plan(plan);
+}
+
+unsigned primaries_find(const struct world *world, uint32_t chosen, uint32_t ids[MAX_PRIMARIES])
+{
+    uint32_t first = is_kind(world, chosen, KIND_STORE) && !is_clustered(world, chosen)
+                         ? master_of(world, chosen)
+                         : database_near(world, chosen);
+    unsigned count = 0;
+    if (first)
+        ids[count++] = first;
+    for (uint32_t id = 0;
+         count < MAX_PRIMARIES && (id = component_next(world, id, KIND_NONE)) != 0;)
+        if (id != first && master_of(world, id) == id && !is_clustered(world, id) &&
+            (is_database(world, id) || is_kind(world, id, KIND_STORE)))
+            ids[count++] = id;
+    return count;
+}
+
+const enum addition_id *additions_usual(enum kind_id kind)
+{
+    static const enum addition_id first[] = {ADD_WEB, ADD_CACHE, ADD_QUEUE, ADD_CHAT};
+    static const enum addition_id server[] = {ADD_CACHE, ADD_SECOND, ADD_QUEUE, ADD_MONITOR};
+    static const enum addition_id balancer[] = {ADD_SECOND, ADD_CACHE, ADD_BALANCER, ADD_MONITOR};
+    static const enum addition_id store[] = {ADD_REPLICA, ADD_SENTINELS, ADD_QUEUE, ADD_MONITOR};
+    static const enum addition_id queue[] = {ADD_WORKER, ADD_USERS, ADD_CACHE, ADD_MONITOR};
+    static const enum addition_id other[] = {ADD_USERS, ADD_WEB, ADD_CACHE, ADD_QUEUE};
+    static const enum addition_id postgres[] = {ADD_CACHE, ADD_REPLICA, ADD_BOUNCER, ADD_MONITOR};
+    static const enum addition_id database[] = {ADD_CACHE, ADD_REPLICA, ADD_WEB, ADD_MONITOR};
+    if (sql_is_spoken(kind))
+        return kind == KIND_POSTGRES ? postgres : database;
+    if (kind == KIND_RABBITMQ || kind == KIND_KAFKA || kind == KIND_WORKER)
+        return queue;
+    return kind == KIND_NONE       ? first
+           : kind == KIND_SERVER   ? server
+           : kind == KIND_BALANCER ? balancer
+           : kind == KIND_STORE    ? store
+                                   : other;
+}

@@ -1,0 +1,370 @@
+/* The additions and settings of a design.  Most plans are the sandbox's, without their clients. */
+#include "lab/world_edit/design.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "lab/world_edit/add_plans.h"
+#include "lab/world_edit/wiring.h"
+#include "lab/session/language/script.h"
+
+#define NEW_MACHINE "ram=1GiB"
+
+/* The menu hides a refused addition, so one reason serves them all. */
+static const char *const no_use[LANGUAGES] = {"Nothing in this design would use this component.",
+                                              "이 설계에는 이 구성 요소를 사용할 곳이 없습니다."};
+
+static void redis_for_sessions(struct plan *plan, uint32_t chosen)
+{
+    const struct world *world = plan->world;
+    uint32_t server = nearest_of(world, chosen, KIND_SERVER);
+    plan_choose(plan, put_part(plan, "store", "hub", "redis-1", ""));
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;)
+        if (is_peer(world, server, id))
+            plan_set(plan, name_of(world, id), "sessions", plan->chosen);
+}
+
+static void redis_for_code(struct plan *plan, uint32_t chosen)
+{
+    (void)chosen;
+    plan_choose(plan, put_part(plan, "store", "redis", "redis-1", ""));
+    if (component_next(plan->world, 0, KIND_STORE))
+        plan->refusal = no_use;
+}
+
+static void redis_for_reads(struct plan *plan, uint32_t chosen)
+{
+    uint32_t server = nearest_of(plan->world, chosen, KIND_SERVER);
+    plan_choose(plan, put_part(plan, "store", "cache", "redis-1", ""));
+    if (!put_in_front(plan, database_near(plan->world, server), plan->chosen))
+        plan->refusal = no_use;
+}
+
+/* Returns the next client after `id` that sends writes or messages, or 0. */
+static uint32_t writer_next(const struct world *world, uint32_t id)
+{
+    while ((id = component_next(world, id, KIND_CLIENT)) != 0) {
+        char op[32] = "";
+        setting_add(&TEXT(op), world, id, "op");
+        if (list_has("set,insert,publish,produce", op))
+            break;
+    }
+    return id;
+}
+
+/* The clients that write, and the workers, use the new brokers from now on. */
+static void writers_move(struct plan *plan, const char *brokers, const char *op)
+{
+    const struct world *world = plan->world;
+    for (uint32_t id = 0; (id = writer_next(world, id)) != 0;)
+        plan_line(plan, "set %s to=%s op=%s%s", name_of(world, id), brokers, op,
+                  *setting_text(world, id, "via") ? " via=\"\"" : "");
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_WORKER)) != 0;)
+        plan_set(plan, name_of(world, id), "from", brokers);
+    if (!writer_next(world, 0))
+        plan->refusal = no_use;
+}
+
+static void one_queue(struct plan *plan, uint32_t chosen)
+{
+    (void)chosen;
+    plan_choose(plan, put_part(plan, "rabbitmq", "mq", "rabbit-1", ""));
+    writers_move(plan, plan->chosen, "publish");
+}
+
+static void quorum_queue(struct plan *plan, uint32_t chosen)
+{
+    char nodes[3 * NAME_BYTES] = "";
+    (void)chosen;
+    put_brokers(plan, KIND_RABBITMQ, "type=quorum", &TEXT(nodes));
+    writers_move(plan, nodes, "publish");
+}
+
+static void one_log(struct plan *plan, uint32_t chosen)
+{
+    char brokers[3 * NAME_BYTES] = "";
+    (void)chosen;
+    put_brokers(plan, KIND_KAFKA, "replication.factor=3", &TEXT(brokers));
+    writers_move(plan, brokers, "produce");
+}
+
+/* Redis has three roles, and its row names the one that it would take. */
+static struct addition redis_addition(const struct world *world, uint32_t server)
+{
+    struct addition cache = additions[ADD_CACHE];
+    if (server && setting_is(world, server, "sessions", "memory"))
+        return (struct addition){
+            redis_for_sessions,
+            cache.group,
+            {"Redis for sessions", "Redis 세션 저장소"},
+            {"Stores the web servers' login sessions.", "웹 서버의 로그인 세션을 저장합니다."}};
+    if (server && runs_routes(world, server))
+        return (struct addition){redis_for_code,
+                                 cache.group,
+                                 {"Redis", "Redis"},
+                                 {"The code can use it for locks and counters.",
+                                  "코드에서 락이나 카운터로 쓸 수 있습니다."}};
+    cache.plan = redis_for_reads;
+    cache.summary[LANGUAGE_EN] = "Caches database reads.";
+    cache.summary[LANGUAGE_KO] = "DB 조회 결과를 캐시합니다.";
+    return cache;
+}
+
+struct addition design_addition(const struct world *world, enum addition_id what, uint32_t chosen)
+{
+    static void (*const own_plans[ADDITIONS])(struct plan *, uint32_t) = {
+        [ADD_QUEUE] = one_queue, [ADD_QUORUM_QUEUE] = quorum_queue, [ADD_KAFKA] = one_log};
+    if (what == ADD_CACHE)
+        return redis_addition(world, nearest_of(world, chosen, KIND_SERVER));
+    struct addition addition = additions[what];
+    if (own_plans[what])
+        addition.plan = own_plans[what];
+    if (what == ADD_QUEUE) {
+        addition.summary[LANGUAGE_EN] = "One node queues the client's messages.";
+        addition.summary[LANGUAGE_KO] = "노드 1대가 클라이언트의 메시지를 보관합니다.";
+    }
+    return addition;
+}
+
+static bool has_chat_users(const struct world *world)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;)
+        if (setting_is(world, id, "op", "ws"))
+            return true;
+    return false;
+}
+
+/* The sandbox invents a workload for a component that has none, which a design must not do. */
+static bool has_use(const struct world *world, enum addition_id what)
+{
+    uint32_t primaries[MAX_PRIMARIES];
+    switch (what) {
+    case ADD_WEB:
+    case ADD_MYSQL:
+    case ADD_POSTGRES:
+    case ADD_CLUSTER:
+    case ADD_MONITOR:
+        return false;
+    case ADD_REPLICA:
+        return primaries_find(world, 0, primaries) > 0;
+    case ADD_SENTINELS: /* A route names its Redis, so it would not follow a failover. */
+        return !component_next(world, 0, KIND_ROUTE);
+    case ADD_BOUNCER:
+        return component_next(world, 0, KIND_POSTGRES) != 0;
+    case ADD_ENDPOINT:
+        return component_next(world, 0, KIND_POSTGRES) || component_next(world, 0, KIND_MYSQL) ||
+               component_next(world, 0, KIND_MARIADB);
+    case ADD_PUBSUB:
+        return has_chat_users(world);
+    case ADD_WORKER:
+        return component_next(world, 0, KIND_RABBITMQ) || component_next(world, 0, KIND_KAFKA);
+    default:
+        return true;
+    }
+}
+
+/* --- machines --------------------------------------------------------------------------------- */
+
+enum {
+    WORD_KIND = 1,
+    WORD_NAME = 2,
+    WORD_HOST = 4,
+    WORD_SETTINGS = 5
+}; /* add KIND NAME on HOST ... */
+
+/* Appends the settings of an `add` command after a blank. */
+static void settings_add(struct text *to, const struct command *add)
+{
+    struct command settings;
+    if (add->count <= WORD_SETTINGS)
+        return;
+    command_tail(&settings, add, WORD_SETTINGS);
+    text_add_char(to, ' ');
+    language_join(to, &settings);
+}
+
+/* Appends the settings that the design gives to a component. */
+static void written_settings_add(struct text *to, const char *design, const char *name)
+{
+    struct script_line line;
+    for (struct script_cursor cursor = {.rest = design}; script_next(&cursor, &line);)
+        if (script_line_is_plain(&line, "add") &&
+            strcmp(command_word(&line.command, WORD_NAME), name) == 0) {
+            settings_add(to, &line.command);
+            return;
+        }
+}
+
+void design_add(struct plan *plan, const struct world *world, const char *design,
+                enum addition_id what, const char *chosen, const char *on)
+{
+    uint32_t id = component_find(world, chosen);
+    id = is_kind(world, id, KIND_MACHINE) ? 0 : id;
+    plan_begin(plan, world);
+    plan->is_design = true;
+    if (!has_use(world, what)) {
+        plan->refusal = no_use;
+        return;
+    }
+    design_addition(world, what, id).plan(plan, id);
+    design_adapt(plan, design, id, on);
+}
+
+static void adapt_addition(struct plan *plan, const struct command *add, const char *design,
+                           uint32_t id, const char *on)
+{
+    const struct world *world = plan->world;
+    const char *kind = command_word(add, WORD_KIND);
+    uint32_t like = strcmp(kind, "server") == 0 ? nearest_of(world, id, KIND_SERVER) : 0;
+    char settings[COMMAND_BYTES] = "";
+    if (like)
+        written_settings_add(&TEXT(settings), design, name_of(world, like));
+    else
+        settings_add(&TEXT(settings), add);
+    plan_line(plan, "add %s %s on %s%s", kind, command_word(add, WORD_NAME),
+              on ? on : command_word(add, WORD_HOST), settings);
+}
+
+/* A copy has the heap of its original, so its host must keep the size of the original's host. */
+static bool is_host_of_copy(const struct plan *plan, const char *host)
+{
+    const struct plan_change *added = plan_find(plan, PLAN_ADD_HOST, host);
+    return added && added + 1 < plan->changes + plan->change_count && added[1].is_copy;
+}
+
+void design_adapt(struct plan *plan, const char *design, uint32_t id, const char *on)
+{
+    static struct plan own; /* It is large, and keys come one at a time. */
+    const struct world *world = plan->world;
+    char text[COMMAND_BYTES];
+    struct script_line line;
+    own = *plan;
+    plan_clear_lines(plan);
+    for (size_t at = 0; plan_next(&own, &at, text);) {
+        script_parse_line(&line, text);
+        const struct command *command = &line.command;
+        const char *name = command_word(command, WORD_NAME);
+        bool adds = script_line_is(&line, "add");
+        if (adds && !component_find(world, name)) {
+            adapt_addition(plan, command, design, id, on);
+        } else if (adds && is_kind(world, component_find(world, name), KIND_CLIENT)) {
+            /* A design always runs from the start, so its client only needs the new target. */
+            plan_line(plan, "set %s %s", name, command_word(command, WORD_SETTINGS));
+        } else if (script_line_is(&line, "remove") &&
+                   is_kind(world, component_find(world, command_word(command, 1)), KIND_CLIENT)) {
+            continue;
+        } else if (!script_line_is(&line, "machine")) {
+            plan_line(plan, "%s", text);
+        } else if (!on) {
+            bool has_size = command->count > 2 || is_host_of_copy(&own, command_word(command, 1));
+            plan_line(plan, "%s%s", text, has_size ? "" : " " NEW_MACHINE);
+        }
+    }
+}
+
+void design_move(struct plan *plan, const struct world *world, const char *design, uint32_t id,
+                 const char *to)
+{
+    const char *part = name_of(world, id);
+    char settings[COMMAND_BYTES] = "";
+    written_settings_add(&TEXT(settings), design, part);
+    uint32_t from = component_at(world, id)->machine;
+    plan_begin(plan, world);
+    if (!to) {
+        to = plan_new_name(plan, "host-1");
+        char size[64] = NEW_MACHINE;
+        if (is_kind(world, id, KIND_SERVER)) { /* Its heap was chosen for the present host. */
+            struct text text = TEXT_CLEARED(size);
+            text_add(&text, "ram=");
+            setting_add(&text, world, from, "ram");
+        }
+        plan_line(plan, "machine %s %s", to, size);
+    }
+    plan_line(plan, "remove %s", part);
+    plan_line(plan, "add %s %s on %s%s", component_kind(world, id)->name, part, to, settings);
+    if (is_alone_on_host(world, id))
+        plan_line(plan, "remove %s", name_of(world, from));
+    plan_choose(plan, part);
+}
+
+/* --- settings --------------------------------------------------------------------------------- */
+
+/* clang-format off */
+static const struct edit deciding[KIND_COUNT][DESIGN_EDITS] = {
+    [KIND_CLIENT] = {{"retry", {"no", "1", "3", "unlimited"}},
+                     {"retry_delay", {"100ms", "500ms", "1s", "5s"}},
+                     {"backoff", {"none", "exponential"}}, {"jitter", {"none", "full"}},
+                     {"timeout", {"500ms", "1s", "2s", "5s", "30s"}}},
+    [KIND_SERVER] = {{"stack", {"tomcat", "webflux", "netty", "node"}},
+                     {"heap", {"200m", "512m", "1g", "3g", "6g"}},
+                     {"maxThreads", {"10", "50", "200", "1000"}},
+                     {"maxConnections", {"8192", "30000", "60000", "unlimited"}}},
+    [KIND_WORKER] = {{"threads", {"10", "25", "50", "100", "200"}}},
+    [KIND_BALANCER] = {{"on_marked_down", {"none", "shutdown-sessions"}}},
+    [KIND_MACHINE] = {{"ip_local_port_range", {"32768 60999", "1024 65535"}}},
+};
+/* clang-format on */
+
+/* What can name the replica of a database, once there is one; no key: nothing can. */
+static struct edit edit_for_replica(const struct world *world, uint32_t id)
+{
+    static char both[2 * NAME_BYTES];
+    uint32_t primary = database_near(world, id), replica = 0;
+    while (primary && (replica = component_next(world, replica, KIND_NONE)) != 0 &&
+           (replica == primary || master_of(world, replica) != primary))
+        ;
+    if (replica && id == primary && is_kind(world, id, KIND_POSTGRES))
+        return (struct edit){"synchronous_standby_names", {"", name_of(world, replica)}};
+    if (!replica || !is_kind(world, id, KIND_SERVER))
+        return (struct edit){0};
+    snprintf(both, sizeof both, "%s,%s", name_of(world, primary), name_of(world, replica));
+    return (struct edit){"read_from", {"", name_of(world, replica), both}};
+}
+
+/* It takes the place of one with its key; returns the count. */
+static unsigned edit_put(struct edit edits[DESIGN_EDITS], unsigned count, struct edit edit)
+{
+    unsigned at = 0;
+    while (edit.key && at < count && strcmp(edits[at].key, edit.key) != 0)
+        at++;
+    if (!edit.key || at == DESIGN_EDITS)
+        return count;
+    edits[at] = edit;
+    return at == count ? count + 1 : count;
+}
+
+unsigned design_edits(const struct world *world, uint32_t id, struct edit edits[DESIGN_EDITS])
+{
+    static const char given[] = /* the load, the speeds, and what has a list of its own */
+        "service,external,query_time,work,calls_optional,rate,connections,send,room,update,"
+        "keepalive,disk,disk-speed";
+    const struct edit *usual;
+    unsigned usual_count = edits_of(world, id, &usual), count = 0;
+    for (unsigned i = 0; i < usual_count; i++)
+        if (!list_has(given, usual[i].key))
+            count = edit_put(edits, count, usual[i]);
+    for (unsigned i = 0; i < DESIGN_EDITS; i++)
+        count = edit_put(edits, count, deciding[component_at(world, id)->kind][i]);
+    return edit_put(edits, count, edit_for_replica(world, id));
+}
+
+static bool changes_with(const struct world *world, uint32_t id, uint32_t other)
+{
+    if (is_kind(world, id, KIND_SERVER))
+        return is_peer(world, id, other);
+    if (is_kind(world, id, KIND_STORE))
+        return master_of(world, id) == master_of(world, other);
+    if (is_kind(world, id, KIND_SENTINEL) || is_kind(world, id, KIND_WORKER))
+        return asked_by(world, id) == asked_by(world, other);
+    return other == edit_owner(world, id);
+}
+
+void design_set(struct plan *plan, const struct world *world, uint32_t id, const char *key,
+                const char *value)
+{
+    enum kind_id kind = (enum kind_id)component_at(world, id)->kind;
+    plan_begin(plan, world);
+    for (uint32_t other = 0; (other = component_next(world, other, kind)) != 0;)
+        if (changes_with(world, id, other))
+            edit_plan_setting(plan, other, key, value);
+}

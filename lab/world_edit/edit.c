@@ -1,0 +1,276 @@
+/* The table of the most used settings. */
+#include "lab/world_edit/edit.h"
+
+#include <string.h>
+
+#include "lab/world_edit/calls.h"
+#include "lab/world_edit/persistence.h"
+#include "lab/world_edit/wiring.h"
+
+/* clang-format off */
+#define OF_INNODB {{"innodb_flush_log_at_trx_commit", {"1", "2", "0"}}, \
+                   {"sync_binlog", {"1", "0", "100"}},                  \
+                   {"max_connections", {"5", "20", "151", "1000"}},     \
+                   {"lock_wait_timeout", {"2s", "50s", "365d"}}}
+static const struct edit by_kind[KIND_COUNT][EDITS_MOST] = {
+    [KIND_CLIENT] = {{"rate", {"10/s", "100/s", "200/s", "1000/s", "5000/s"}},
+                     {"keepalive", {"yes", "no"}},
+                     {"timeout", {"100ms", "500ms", "1s", "5s", "30s"}},
+                     {"retry", {"no", "1", "3", "unlimited"}},
+                     {"connections", {"1", "10", "50", "200", "1000"}}},
+    [KIND_SERVER] = {{"maxThreads", {"4", "10", "50", "200", "1000"}},
+                     {"service", {"1ms", "2ms", "5ms", "10ms", "50ms"}},
+                     {"external", {"0s", "20ms", "100ms", "500ms", "2s"}},
+                     {"calls_optional", {"no", "yes"}}},
+    [KIND_STORE] = {{PERSISTENCE_KEY, {"none", "rdb", "aof", "both"}},
+                    {"save", {"3600 1 300 100 60 10000", "60 1000", "5 1", "1 1"}},
+                    {"appendfsync", {"no", "everysec", "always"}},
+                    {"maxmemory", {"0", "2mb", "10mb", "100mb", "1gb"}}},
+    [KIND_SENTINEL] = {{"down-after-milliseconds", {"1000", "5000", "30000"}},
+                       {"quorum", {"1", "2", "3"}},
+                       {"failover-timeout", {"10000", "60000", "180000"}},
+                       {"parallel-syncs", {"1", "2", "5"}}},
+    [KIND_BALANCER] = {{"policy", {"roundrobin", "leastconn", "source", "cookie"}},
+                       {"inter", {"500ms", "1s", "2s", "5s", "30s"}},
+                       {"fall", {"1", "2", "3", "5"}},
+                       {"retries", {"0", "1", "3"}},
+                       {"check", {"yes", "no"}}},
+    [KIND_RABBITMQ] = {{"max-length", {"0", "100", "1000", "100000"}},
+                       {"overflow", {"drop-head", "reject-publish"}},
+                       {"message-ttl", {"0s", "5s", "1min", "1h"}},
+                       {"heartbeat", {"60s", "30s", "10s", "5s"}}},
+    [KIND_WORKER] = {{"work", {"1ms", "4ms", "10ms", "50ms", "500ms"}},
+                     {"threads", {"1", "4", "16", "64"}},
+                     {"prefetch", {"1", "10", "250", "0"}},
+                     {"ack", {"after", "before", "none"}}},
+    [KIND_KAFKA] = {{"min.insync.replicas", {"1", "2", "3"}},
+                    {"unclean.leader.election.enable", {"no", "yes"}},
+                    {"retention", {"1min", "1h", "7d"}},
+                    {"broker.session.timeout", {"3s", "9s", "30s"}}},
+    [KIND_POSTGRES] = {{"synchronous_commit", {"on", "off", "remote_apply"}},
+                       {"max_connections", {"10", "20", "100", "1000"}},
+                       {"lock_timeout", {"0s", "500ms", "2s"}},
+                       {"idle_in_transaction_session_timeout", {"0s", "5s", "1min"}}},
+    [KIND_MYSQL] = OF_INNODB,
+    [KIND_MARIADB] = OF_INNODB,
+    [KIND_PGBOUNCER] = {{"pool_mode", {"transaction", "session", "statement"}},
+                        {"default_pool_size", {"1", "5", "20", "100"}},
+                        {"max_client_conn", {"5", "100", "1000"}},
+                        {"server_login_retry", {"1s", "5s", "15s"}}},
+    [KIND_ENDPOINT] = {{"failover_after", {"never", "3s", "10s", "30s"}},
+                       {"ttl", {"0s", "5s", "30s", "1min"}},
+{"check_interval", {"100ms", "1s", "10s"}},
+{"promote_timeout", {"5s", "20s", "1min"}}},
+    [KIND_MONITOR] = {{"scrape_interval", {"5s", "15s", "1min"}},
+                      {"evaluation_interval", {"5s", "15s", "1min"}},
+                      {"group_wait", {"0s", "5s", "30s"}},
+                      {"repeat_interval", {"5min", "1h", "4h"}}},
+    [KIND_HPA] = {{"maxReplicas", {"2", "4", "10", "20"}},
+                  {"averageUtilization", {"30%", "50%", "80%"}},
+                  {"minReplicas", {"1", "2"}},
+                  {"pod_start", {"2s", "30s", "2min"}}},
+    [KIND_ASG] = {{"maxReplicas", {"2", "4", "10", "20"}},
+                  {"averageUtilization", {"30%", "50%", "80%"}},
+                  {"periods", {"1", "3", "5"}},
+                  {"instance_warmup", {"30s", "2min", "5min"}}},
+    [KIND_ALERT] = {{"for", {"0s", "10s", "30s", "5min"}},
+                    {"severity", {"page", "ticket"}},
+                    {"keep_firing_for", {"0s", "1min", "5min"}},
+                    {"expr", {"up == 0"}}},
+    [KIND_MACHINE] = {{"disk", {"hdd", "ssd", "nvme"}},
+                      {"disk-speed", {"1%", "10%", "100%"}}},
+    [KIND_LINK] = {{"latency", {"500us", "2ms", "20ms", "150ms"}},
+                   {"loss", {"0%", "1%", "10%"}},
+                   {"jitter", {"0s", "1ms", "20ms"}},
+                   {"bandwidth", {"1Mbit", "100Mbit", "1Gbit"}}},
+};
+static const struct edit of_people[EDITS_MOST] = {
+    {"connections", {"200", "1000", "5000", "20000"}}, {"send", {"0.1/s", "0.2/s", "1/s", "3/s"}},
+    {"room", {"2", "10", "100"}}, {"jitter", {"none", "full"}}};
+static const struct edit of_followers[EDITS_MOST] = {
+    {"connections", {"200", "1000", "5000", "20000"}}, {"mode", {"poll", "longpoll", "ws"}},
+    {"interval", {"500ms", "1s", "5s"}}, {"update", {"1s", "3s", "10s"}}};
+static const struct edit of_publishers[EDITS_MOST] = {
+    {"rate", {"10/s", "100/s", "200/s", "1000/s", "5000/s"}}, {"confirms", {"no", "yes"}},
+    {"persistent", {"no", "yes"}}, {"retry", {"no", "1", "3", "unlimited"}}};
+static const struct edit of_producers[EDITS_MOST] = {
+    {"rate", {"10/s", "100/s", "200/s", "1000/s", "5000/s"}}, {"acks", {"all", "1", "0"}},
+    {"idempotence", {"no", "yes"}}, {"linger", {"0s", "5ms", "100ms"}}};
+static const struct edit of_readers[EDITS_MOST] = {
+    {"work", {"1ms", "4ms", "10ms", "50ms", "500ms"}}, {"commit", {"auto", "after", "before", "batch"}},
+    {"session-timeout", {"6s", "10s", "45s"}}, {"auto-offset-reset", {"latest", "earliest"}}};
+static const struct edit of_listeners[EDITS_MOST] = {
+    {"work", {"1ms", "4ms", "10ms", "50ms", "500ms"}}, {"concurrency", {"1", "4", "16", "64"}},
+    {"prefetch", {"1", "10", "250", "0"}}, {"ack", {"after", "before", "none"}}};
+static const struct edit of_database_callers[EDITS_MOST] = {
+    {"maximumPoolSize", {"2", "10", "50", "200"}}, {"connectionTimeout", {"250ms", "2s", "30s"}},
+    {"query_time", {"0s", "5ms", "20ms", "200ms"}}, {"maxThreads", {"4", "10", "50", "200", "1000"}}};
+#define OF_WEBSOCKETS {"maxConnections", {"1000", "8192", "30000", "60000", "unlimited"}}, \
+                      {"heap", {"256m", "512m", "1g", "3g", "6g"}}
+#define REQUEST_THREADS {"maxThreads", {"4", "10", "50", "200", "1000"}}
+#define INBOUND_THREADS {"inbound_threads", {"auto", "8", "32", "200"}}
+#define CHAT_STACKS {"stack", {"tomcat", "stomp", "webflux", "netty", "node"}}
+static const struct edit of_websocket_servers[EDITS_MOST] = {
+    OF_WEBSOCKETS, REQUEST_THREADS, CHAT_STACKS,
+    {"external", {"0s", "20ms", "100ms", "500ms", "2s"}}, {"calls_optional", {"no", "yes"}},
+    {"permessage-deflate", {"yes", "no"}}};
+static const struct edit of_websocket_database_callers[EDITS_MOST] = {
+    OF_WEBSOCKETS, REQUEST_THREADS, CHAT_STACKS, {"maximumPoolSize", {"2", "10", "50", "200"}},
+    {"query_time", {"0s", "5ms", "20ms", "200ms"}}, {"permessage-deflate", {"yes", "no"}}};
+static const struct edit of_stomp_servers[EDITS_MOST] = {
+    OF_WEBSOCKETS, INBOUND_THREADS, CHAT_STACKS, {"external", {"0s", "20ms", "100ms", "500ms", "2s"}},
+    {"broker_cache_limit", {"1024", "200000"}}, {"permessage-deflate", {"yes", "no"}}};
+static const struct edit of_stomp_database_callers[EDITS_MOST] = {
+    OF_WEBSOCKETS, INBOUND_THREADS, CHAT_STACKS, {"maximumPoolSize", {"2", "10", "50", "200"}},
+    {"query_time", {"0s", "5ms", "20ms", "200ms"}}, {"permessage-deflate", {"yes", "no"}}};
+/* clang-format on */
+
+static const struct edit *table_of(const struct world *world, uint32_t id)
+{
+    if (is_kind(world, id, KIND_WORKER) && is_kind(world, asked_by(world, id), KIND_KAFKA))
+        return of_readers;
+    if (is_kind(world, id, KIND_WORKER) && !setting_is(world, id, "concurrency", "no"))
+        return of_listeners;
+    if (is_kind(world, id, KIND_SERVER) && setting_is(world, id, "stack", "stomp"))
+        return database_called(world, id) ? of_stomp_database_callers : of_stomp_servers;
+    if (is_kind(world, id, KIND_SERVER) && setting_is(world, id, "websocket", "yes"))
+        return database_called(world, id) ? of_websocket_database_callers : of_websocket_servers;
+    if (is_kind(world, id, KIND_SERVER) && database_called(world, id))
+        return of_database_callers;
+    return setting_is(world, id, "op", "ws")         ? of_people
+           : setting_is(world, id, "op", "location") ? of_followers
+           : setting_is(world, id, "op", "publish")  ? of_publishers
+           : setting_is(world, id, "op", "produce")  ? of_producers
+                                                     : by_kind[component_at(world, id)->kind];
+}
+
+unsigned edits_of(const struct world *world, uint32_t id, const struct edit **edits)
+{
+    *edits = id ? table_of(world, id) : NULL;
+    unsigned count = 0;
+    while (id && count < EDITS_MOST && (*edits)[count].key)
+        count++;
+    return count;
+}
+
+bool client_is_crowd(const struct world *world, uint32_t id)
+{
+    return setting_is(world, id, "op", "ws") || setting_is(world, id, "op", "location");
+}
+
+static bool is_compression_offered(const struct world *world)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;)
+        if (setting_is(world, id, "permessage-deflate", "yes"))
+            return true;
+    return false;
+}
+
+bool edit_has_effect(const struct world *world, uint32_t id, const char *key)
+{
+    if (strcmp(key, "permessage-deflate") == 0)
+        return is_compression_offered(world);
+    if (strcmp(key, "save") == 0)
+        return *setting_text(world, id, "save") != 0;
+    if (strcmp(key, "appendfsync") == 0)
+        return setting_is(world, id, "appendonly", "yes");
+    if (strcmp(key, "keepalive") == 0)
+        return setting_is(world, id, "op", "http");
+    if (strcmp(key, "calls_optional") == 0)
+        return !calls_nobody(world, id);
+    if (strcmp(key, "inter") == 0 || strcmp(key, "fall") == 0)
+        return setting_is(world, id, "check", "yes");
+    return true;
+}
+
+void edit_add_value(struct text *to, const struct world *world, uint32_t id, const char *key)
+{
+    if (strcmp(key, PERSISTENCE_KEY) == 0)
+        text_add(to, persistence_get_mode(world, id));
+    else
+        setting_add(to, world, id, key);
+}
+
+/* The first node holds the settings of the queue, but each node has its own for connections. */
+static void set_on_all_nodes(struct plan *plan, uint32_t first, const char *key, const char *value)
+{
+    for (uint32_t id = 0; (id = component_next(plan->world, id, KIND_RABBITMQ)) != 0;)
+        if (edit_owner(plan->world, id) == first)
+            plan_set(plan, name_of(plan->world, id), key, value);
+}
+
+void edit_plan_setting(struct plan *plan, uint32_t id, const char *key, const char *value)
+{
+    if (strcmp(key, PERSISTENCE_KEY) == 0)
+        persistence_plan_mode_change(plan, id, value);
+    else if (is_kind(plan->world, id, KIND_RABBITMQ) && strcmp(key, "heartbeat") == 0)
+        set_on_all_nodes(plan, edit_owner(plan->world, id), key, value);
+    else
+        plan_set(plan, name_of(plan->world, id), key, value);
+}
+
+/* The values are "" and the first components of the kind. */
+static struct edit name_edit(const struct world *world, const char *key, enum kind_id kind)
+{
+    struct edit edit = {key, {""}};
+    uint32_t id = 0;
+    for (unsigned i = 1; i < EDIT_VALUES_MOST && (id = component_next(world, id, kind)) != 0; i++)
+        edit.values[i] = name_of(world, id);
+    return edit;
+}
+
+static bool has_history(const struct world *world)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;)
+        if (*setting_text(world, id, "history"))
+            return true;
+    return false;
+}
+
+unsigned history_edits(const struct world *world, uint32_t id, struct edit edits[HISTORY_EDITS_MAX])
+{
+    if (is_kind(world, id, KIND_CLIENT) && setting_is(world, id, "op", "ws") &&
+        has_history(world)) {
+        edits[0] = (struct edit){"catch_up", {"no", "reconnect", "gap"}};
+        edits[1] = (struct edit){"resend", {"no", "yes"}};
+        return 2;
+    }
+    if (!is_kind(world, id, KIND_SERVER) || !setting_is(world, id, "websocket", "yes") ||
+        !*setting_text(world, id, "route") || !component_next(world, 0, KIND_TABLE))
+        return 0;
+    edits[0] = name_edit(world, "history", KIND_TABLE);
+    edits[1] = name_edit(world, "history_route", KIND_ROUTE);
+    return *setting_text(world, id, "history") ? 2 : 1;
+}
+
+uint32_t edit_owner(const struct world *world, uint32_t id)
+{
+    bool broker = is_kind(world, id, KIND_RABBITMQ) || is_kind(world, id, KIND_KAFKA);
+    uint32_t first = broker ? component_find(world, setting_text(world, id, "join")) : 0;
+    return first ? first : id;
+}
+
+void plan_edit(struct plan *plan, const struct world *world, uint32_t id, const char *key,
+               const char *value)
+{
+    plan_begin(plan, world);
+    if (strcmp(key, PERSISTENCE_KEY) == 0 && strcmp(value, "none") == 0)
+        persistence_plan_turning_off(plan, id);
+    else
+        edit_plan_setting(plan, edit_owner(world, id), key, value);
+}
+
+bool edit_has_value(const struct world *world, uint32_t id, const char *key, const char *value)
+{
+    if (strcmp(key, PERSISTENCE_KEY) == 0)
+        return strcmp(persistence_get_mode(world, id), value) == 0;
+    int at = parameter_find(component_kind(world, id), key);
+    const struct parameter *row = &component_kind(world, id)->parameters[at];
+    char same[100] = "";
+    uint64_t number;
+    struct error error;
+    if (row->unit == UNIT_TEXT || !value_parse(value, row->unit, row->named, &number, &error))
+        return setting_is(world, id, key, value);
+    parameter_add(&TEXT(same), world, row, number); /* 2mb is 2097152 */
+    return setting_is(world, id, key, same);
+}

@@ -1,0 +1,469 @@
+/* The table of cures, and the plan of each.  See mitigation.h. */
+#include "lab/world_edit/mitigation.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "lab/world_edit/add_plans.h"
+#include "lab/world_edit/calls.h"
+#include "lab/world_edit/spring.h"
+#include "lab/world_edit/wiring.h"
+#include "sim/machine/machine.h"
+#include "sim/server/server.h"
+
+#define USUAL_RATE  100 /* a second, where no client has one */
+#define USUAL_CALLS 25  /* under way: Resilience4j's default */
+#define RATE_MOST   100000
+
+static const char *const no_caller[LANGUAGES] = {
+    "No component sends requests yet. Add a client first.",
+    "요청을 보내는 구성 요소가 없습니다. 클라이언트를 먼저 추가하세요."};
+static const char *const no_server[LANGUAGES] = {"This option needs a web server. Add one first.",
+                                                 "웹 서버를 먼저 추가하세요."};
+static const char *const no_retries[LANGUAGES] = {
+    "No component in this system retries requests. To turn retries on, select the client and press "
+    "e.",
+    "재시도하는 구성 요소가 없습니다. 클라이언트를 선택하고 e를 눌러 retry를 설정하세요."};
+static const char *const has_it[LANGUAGES] = {"This option is already applied.",
+                                              "이미 적용되어 있습니다."};
+
+/* --- what the world can take ------------------------------------------------------------------ */
+
+static uint64_t within(uint64_t number, uint64_t least, uint64_t most)
+{
+    return number < least ? least : number > most ? most : number;
+}
+
+/* Two digits: 3,847 is 3,800. */
+static uint64_t rounded(uint64_t number)
+{
+    uint64_t unit = 1;
+    while (number / unit >= 100)
+        unit *= 10;
+    return number ? number / unit * unit : 1;
+}
+
+static bool has_rate(const struct world *world, uint32_t id)
+{
+    return is_kind(world, id, KIND_CLIENT) && !setting_is(world, id, "rate", "max") &&
+           !setting_is(world, id, "op", "ws") && !setting_is(world, id, "op", "location");
+}
+
+static bool reaches(const struct world *world, uint32_t from, uint32_t id)
+{
+    for (unsigned i = 0; from && i < FOLLOWED_MOST; i++, from = asked_by(world, from))
+        if (from == id || names_part(world, from, name_of(world, id)))
+            return true;
+    return false;
+}
+
+uint32_t users_of(const struct world *world, uint32_t id)
+{
+    if (has_rate(world, id))
+        return id;
+    for (uint32_t client = 0; id && (client = component_next(world, client, KIND_CLIENT)) != 0;)
+        if (has_rate(world, client) && reaches(world, client, id))
+            return client;
+    return 0;
+}
+
+uint64_t users_rate(const struct world *world, uint32_t client)
+{
+    return client ? within(parameter_by_name(world, client, "rate") / RATE_ONE, 1, RATE_MOST)
+                  : USUAL_RATE;
+}
+
+static uint64_t peers_of(const struct world *world, uint32_t server)
+{
+    uint64_t count = 0;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;)
+        count += is_peer(world, server, id);
+    return count;
+}
+
+static uint64_t service_ns(const struct world *world, uint32_t server)
+{
+    return cpu_time_ns(world, server, parameter_by_name(world, server, "service"));
+}
+
+/* Requests a second that the cores of one server allow, and its threads. */
+static uint64_t cores_allow(const struct world *world, uint32_t server)
+{
+    bool loops = setting_is(world, server, "model", "eventloop");
+    uint64_t cores = parameter_by_name(world, component_at(world, server)->machine, "cores");
+    if (loops)
+        cores =
+            within(server_loop_count(parameter_by_name(world, server, "loops"), cores), 1, cores);
+    return cores * SECOND_NS / within(service_ns(world, server), 1, UINT64_MAX);
+}
+
+static uint64_t threads_allow(const struct world *world, uint32_t server)
+{
+    uint64_t busy_ns = service_ns(world, server) + parameter_by_name(world, server, "external");
+    if (setting_is(world, server, "model", "eventloop") || !busy_ns)
+        return UINT64_MAX;
+    return within(parameter_by_name(world, server, "maxThreads"), 1, RATE_MOST) * SECOND_NS /
+           busy_ns;
+}
+
+/* An estimate for a first value, without the time of its calls; `limit` measures it. */
+static uint64_t capacity_of(const struct world *world, uint32_t server)
+{
+    uint64_t cores = cores_allow(world, server), threads = threads_allow(world, server);
+    return within(cores < threads ? cores : threads, 1, RATE_MOST);
+}
+
+/* --- who gets it ------------------------------------------------------------------------------ */
+
+static bool is_caller(const struct world *world, uint32_t id)
+{
+    if (is_kind(world, id, KIND_SERVER) || is_kind(world, id, KIND_WORKER))
+        return *setting_text(world, id, "calls") != 0;
+    return has_rate(world, id);
+}
+
+static bool retries(const struct world *world, uint32_t id)
+{
+    return is_caller(world, id) && parameter_by_name(world, id, "retry") != 0;
+}
+
+/* The chosen part, or one that asks it, or one whose requests reach it, or any. */
+static uint32_t caller_of(struct plan *plan, uint32_t chosen,
+                          bool (*fits)(const struct world *world, uint32_t id))
+{
+    const struct world *world = plan->world;
+    uint32_t found = 0;
+    int best = -1;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
+        if (!fits(world, id))
+            continue;
+        int near = !chosen                                         ? 0
+                   : id == chosen                                  ? 3
+                   : names_part(world, id, name_of(world, chosen)) ? 2
+                                                                   : reaches(world, id, chosen);
+        found = near > best ? id : found;
+        best = near > best ? near : best;
+    }
+    if (!found)
+        plan->refusal = fits == retries ? no_retries : no_caller;
+    return found;
+}
+
+/* The server that takes a caller's requests, also behind a balancer; 0: it asks something else. */
+static uint32_t server_asked(const struct world *world, uint32_t caller)
+{
+    uint32_t to = component_find(world, setting_text(world, caller, "calls"));
+    to = to ? to : asked_by(world, caller);
+    to = is_kind(world, to, KIND_BALANCER) ? asked_by(world, to) : to;
+    return is_kind(world, to, KIND_SERVER) ? to : 0;
+}
+
+static uint32_t server_of(struct plan *plan, uint32_t chosen)
+{
+    uint32_t server = nearest_of(plan->world, chosen, KIND_SERVER);
+    if (!server)
+        plan->refusal = no_server;
+    return server;
+}
+
+/* Servers behind one balancer get it together.  `more` begins with a blank. */
+static void put(struct plan *plan, uint32_t part, const char *key, const char *value,
+                const char *more)
+{
+    const struct world *world = plan->world;
+    char pair[COMMAND_BYTES / 2] = "";
+    pair_add(&TEXT(pair), key, value);
+    for (uint32_t id = 0; part && (id = component_next(world, id, KIND_NONE)) != 0;)
+        if (id == part || (is_kind(world, id, KIND_SERVER) && is_peer(world, part, id)))
+            plan_line(plan, "set %s%s%s", name_of(world, id), pair, more);
+    if (part && setting_is(world, part, key, value))
+        plan->refusal = has_it;
+}
+
+static void put_number(struct plan *plan, uint32_t part, const char *key, uint64_t number,
+                       const char *unit)
+{
+    char value[32];
+    snprintf(value, sizeof value, "%" PRIu64 "%s", rounded(number), unit);
+    put(plan, part, key, value, "");
+}
+
+/* The name of the balancer before a server, which is added where there is none. */
+static const char *balancer_for(struct plan *plan, uint32_t server)
+{
+    uint32_t balancer = balancer_before(plan->world, server);
+    if (balancer)
+        return name_of(plan->world, balancer);
+    add_balancer(plan, server);
+    for (uint32_t i = 0; i < plan->name_count; i++)
+        if (strcmp(plan->names[i], plan->chosen) == 0)
+            return plan->names[i];
+    return "";
+}
+
+/* --- in who calls ----------------------------------------------------------------------------- */
+
+static void breaker(struct plan *plan, uint32_t chosen)
+{
+    put(plan, caller_of(plan, chosen, is_caller), "breaker", "yes", " waitDurationInOpenState=5s");
+}
+
+static void rate_limiter(struct plan *plan, uint32_t chosen)
+{
+    const struct world *world = plan->world;
+    uint32_t caller = caller_of(plan, chosen, is_caller);
+    uint32_t server = caller ? server_asked(world, caller) : 0;
+    put_number(plan, caller, "rate_limit",
+               server ? (capacity_of(world, server) * peers_of(world, server) * 9 + 5) / 10
+                      : 2 * users_rate(world, users_of(world, caller)),
+               "/s");
+}
+
+static void bulkhead(struct plan *plan, uint32_t chosen)
+{
+    const struct world *world = plan->world;
+    uint32_t caller = caller_of(plan, chosen, is_caller);
+    uint32_t server = caller ? server_asked(world, caller) : 0;
+    uint64_t calls = USUAL_CALLS;
+    if (is_kind(world, caller, KIND_SERVER)) /* half of its threads stay free */
+        calls = within(parameter_by_name(world, caller, "maxThreads") / 2, 1, USUAL_CALLS);
+    else if (server) /* those at work, and what it does in 50 ms more */
+        calls = peers_of(world, server) *
+                (1 + capacity_of(world, server) *
+                         (service_ns(world, server) + parameter_by_name(world, server, "external") +
+                          50 * MS_NS) /
+                         SECOND_NS);
+    put_number(plan, caller, "bulkhead", calls, "");
+}
+
+static void budget(struct plan *plan, uint32_t chosen)
+{
+    put(plan, caller_of(plan, chosen, retries), "retry_budget", "grpc", "");
+}
+
+static void no_retry(struct plan *plan, uint32_t chosen)
+{
+    put(plan, caller_of(plan, chosen, retries), "retry", "no", "");
+}
+
+/* --- Lettuce --- */
+
+static bool can_follow_failover(const struct world *world, uint32_t id)
+{
+    return lettuce_failover_edit(world, id) != NULL;
+}
+
+/* A server's other calls keep their timeouts. */
+static void redis_timeout(struct plan *plan, uint32_t chosen)
+{
+    const struct world *world = plan->world;
+    uint32_t caller = caller_of(plan, chosen, uses_lettuce);
+    char list[LIST_BYTES] = "";
+    struct text timeouts = TEXT(list);
+    struct callees calls;
+    bool has_redis = false;
+    if (!caller)
+        return;
+    callees_read(&calls, world, caller);
+    for (unsigned i = 0; i < calls.count; i++) {
+        bool is_redis = is_kind(world, component_find(world, calls.at[i].name), KIND_STORE);
+        text_printf(&timeouts, "%s%s", i ? "," : "",
+                    is_redis ? "200ms" : calls.at[i].values[CALL_TIMEOUT]);
+        has_redis |= is_redis;
+    }
+    has_redis &= !*setting_text(world, caller, "cache");
+    put(plan, caller, lettuce_timeout_key(world, caller), has_redis ? list : "200ms", "");
+}
+
+static void follow_failover(struct plan *plan, uint32_t chosen)
+{
+    uint32_t caller = caller_of(plan, chosen, can_follow_failover);
+    const struct edit *edit = caller ? lettuce_failover_edit(plan->world, caller) : NULL;
+    if (edit)
+        put(plan, caller, edit->key, edit->values[1], "");
+}
+
+/* --- in who is called ------------------------------------------------------------------------- */
+
+/* What it does in a tenth of a second.  Threads that only wait for a core are a queue, too. */
+static void short_queue(struct plan *plan, uint32_t chosen)
+{
+    enum { THREADS_A_CORE = 10 };
+    const struct world *world = plan->world;
+    uint32_t server = server_of(plan, chosen);
+    char value[32], more[48] = "";
+    if (!server)
+        return;
+    uint64_t threads =
+        THREADS_A_CORE * parameter_by_name(world, component_at(world, server)->machine, "cores");
+    if (calls_nobody(world, server) && !parameter_by_name(world, server, "external") &&
+        !setting_is(world, server, "model", "eventloop") &&
+        threads < parameter_by_name(world, server, "maxThreads"))
+        snprintf(more, sizeof more, " maxThreads=%" PRIu64, threads);
+    snprintf(value, sizeof value, "%" PRIu64, rounded((capacity_of(world, server) + 5) / 10));
+    put(plan, server, "queue", value, more);
+    if (*more && plan->refusal == has_it) /* The queue is short already, but the threads are not. */
+        plan->refusal = NULL;
+}
+
+/* A quarter of the time that its users wait. */
+static void queue_timeout(struct plan *plan, uint32_t chosen)
+{
+    uint32_t server = server_of(plan, chosen), users = users_of(plan->world, server);
+    uint64_t waits_ns = users ? parameter_by_name(plan->world, users, "timeout") : 0;
+    put_number(plan, server, "queue_timeout",
+               within((waits_ns ? waits_ns : SECOND_NS) / 4 / MS_NS, 1, 900), "ms");
+}
+
+static void concurrency_limit(struct plan *plan, uint32_t chosen)
+{
+    put(plan, server_of(plan, chosen), "concurrency_limit", "gradient2", "");
+}
+
+static void limit_req(struct plan *plan, uint32_t chosen)
+{
+    const struct world *world = plan->world;
+    uint32_t server = server_of(plan, chosen);
+    char value[80];
+    if (!server)
+        return;
+    uint64_t rate = rounded((capacity_of(world, server) * peers_of(world, server) * 9 + 5) / 10);
+    snprintf(value, sizeof value, "rate=%" PRIu64 "r/s burst=%" PRIu64 " nodelay", rate,
+             rounded(rate / 4));
+    if (balancer_before(world, server))
+        put(plan, balancer_before(world, server), "limit_req", value, "");
+    else
+        plan_set(plan, balancer_for(plan, server), "limit_req", value);
+}
+
+static void probes(struct plan *plan, uint32_t chosen)
+{
+    put(plan, server_of(plan, chosen), "livenessProbe", "/health",
+        " readinessProbe=/health restart=always");
+}
+
+/* --- copies ----------------------------------------------------------------------------------- */
+
+/* A server that mostly waits is full while its CPU is idle: then requests are counted. */
+static void autoscaler(struct plan *plan, uint32_t chosen)
+{
+    const struct world *world = plan->world;
+    uint32_t server = server_of(plan, chosen);
+    char settings[100] = " averageUtilization=50";
+    if (!server)
+        return;
+    if (threads_allow(world, server) < cores_allow(world, server))
+        snprintf(settings, sizeof settings, " metric=requests averageValue=%" PRIu64 "/s",
+                 rounded(capacity_of(world, server) / 2));
+    balancer_for(plan, server);
+    put_with(plan, "hpa", "scale", "control-1", "target", name_of(world, server), settings);
+    plan_choose(plan, name_of(world, server));
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
+        if (is_peer(world, server, component_find(world, setting_text(world, id, "target"))))
+            plan->refusal = has_it;
+}
+
+static void deploy_with(struct plan *plan, uint32_t server, const char *settings)
+{
+    balancer_for(plan, server);
+    plan_line(plan, "deploy %s%s", name_of(plan->world, server), settings);
+    plan_choose(plan, name_of(plan->world, server));
+}
+
+static void deploy(struct plan *plan, uint32_t chosen)
+{
+    uint32_t server = server_of(plan, chosen);
+    if (server)
+        deploy_with(plan, server, " preStop=5s");
+}
+
+static void deploy_slow(struct plan *plan, uint32_t chosen)
+{
+    uint32_t server = server_of(plan, chosen);
+    char settings[64];
+    if (!server)
+        return;
+    snprintf(settings, sizeof settings, " external=%" PRIu64 "ms preStop=5s",
+             within(parameter_by_name(plan->world, server, "external") * 3 / MS_NS, 300, 60000));
+    deploy_with(plan, server, settings);
+}
+
+static void rollback(struct plan *plan, uint32_t chosen)
+{
+    uint32_t server = server_of(plan, chosen);
+    if (server)
+        plan_line(plan, "rollback %s", name_of(plan->world, server));
+}
+
+/* clang-format off */
+static const char *const caller[] = {"Caller", "호출 측"}, *const callee[] = {"Server", "서버 측"},
+                  *const lettuce[] = {"Lettuce", "Lettuce"}, *const operations[] = {"Operations", "운영"};
+
+const struct cure cures[] = {
+    {redis_timeout, lettuce, true, {"Redis timeout", "Redis 타임아웃"},
+     {"Waits 200 ms for Redis instead of 60 s.", "Redis 응답을 60초 대신 200 ms만 기다립니다."},
+     {"Trade-off: Redis may still run a command that timed out.", "트레이드오프: 타임아웃된 명령도 Redis에서는 실행될 수 있습니다."}},
+    {follow_failover, lettuce, true, {"Follow failovers", "페일오버 감지"},
+     {"Finds the new master if the old one is silent.", "마스터가 응답하지 않아도 새 마스터로 전환합니다."},
+     {"Trade-off: commands that were sent to the old master still fail.", "트레이드오프: 이전 마스터에 이미 보낸 명령은 실패합니다."}},
+    {breaker, caller, true, {"Circuit breaker", "서킷 브레이커"},
+     {"Opens for 5 s when half of outgoing calls fail.", "보낸 요청의 절반이 실패하면 5초 동안 차단합니다."},
+     {"Trade-off: every call fails while the breaker is open.", "트레이드오프: 차단된 동안에는 모든 요청이 실패합니다."}},
+    {rate_limiter, caller, true, {"Rate limiter", "레이트 리미터"},
+     {"Rejects calls above a fixed rate.", "속도 제한을 넘는 요청을 거절합니다."},
+     {"Trade-off: you need to know the server's capacity.", "트레이드오프: 서버의 최대 처리량을 알아야 합니다."}},
+    {bulkhead, caller, true, {"Bulkhead", "벌크헤드"},
+     {"Limits the number of concurrent calls.", "동시 요청 수를 제한합니다."},
+     {"Trade-off: calls over the limit fail even in a short burst.", "트레이드오프: 요청이 잠깐만 몰려도 한도 초과분은 실패합니다."}},
+    {budget, caller, true, {"Retry budget", "재시도 예산"},
+     {"Stops retrying while many calls fail.", "실패가 많으면 재시도를 멈춥니다."},
+     {"Trade-off: the server's backlog still needs time to drain.", "트레이드오프: 이미 쌓인 대기열이 줄어들 때까지는 시간이 걸립니다."}},
+    {no_retry, caller, true, {"No retries", "재시도 끄기"},
+     {"Sends each request only once.", "요청을 한 번만 보냅니다."},
+     {"Trade-off: every transient error reaches a user.", "트레이드오프: 일시적인 에러도 사용자에게 그대로 전달됩니다."}},
+    {short_queue, callee, true, {"Bounded queue", "대기열 길이 제한"},
+     {"Sheds load when the queue is full.", "대기열이 차면 요청을 거절합니다."},
+     {"Trade-off: a short burst also causes errors.", "트레이드오프: 요청이 잠깐만 몰려도 에러가 납니다."}},
+    {queue_timeout, callee, true, {"Queue timeout", "대기 시간 제한"},
+     {"Drops requests that have waited too long.", "너무 오래 기다린 요청을 버립니다."},
+     {"Trade-off: dropped requests still wait before they fail.", "트레이드오프: 해당 요청은 한참 대기한 뒤에야 실패합니다."}},
+    {concurrency_limit, callee, true, {"Concurrency limit", "적응형 동시성 제한"},
+     {"Admits fewer requests as latency rises.", "지연 시간이 늘면 동시 요청 한도를 낮춥니다."},
+     {"Trade-off: the limit needs time to adapt.", "트레이드오프: 한도가 조정될 때까지 시간이 걸립니다."}},
+    {limit_req, callee, true, {"limit_req", "limit_req"},
+     {"Returns 503 above the load balancer's limit.", "한도를 넘으면 로드 밸런서가 503을 반환합니다."},
+     {"Trade-off: adding servers does not raise the limit.", "트레이드오프: 서버를 늘려도 한도는 그대로입니다."}},
+    {probes, operations, true, {"Health probes", "헬스 프로브"},
+     {"Restarts a server after three failed probes.", "프로브에 3번 실패한 서버를 재시작합니다."},
+     {"Trade-off: a server that is merely overloaded is restarted too.", "트레이드오프: 과부하로 느려졌을 뿐인 서버도 재시작합니다."}},
+    {autoscaler, operations, true, {"Autoscaler", "오토스케일러"},
+     {"Adds instances as load rises.", "부하가 늘면 인스턴스를 늘립니다."},
+     {"Trade-off: new instances cost money and start too late for a short spike.", "트레이드오프: 비용이 늘고, 짧은 스파이크에는 제때 대응하지 못합니다."}},
+    {deploy, operations, false, {"Rolling deploy", "롤링 배포"},
+     {"Replaces the instances one by one.", "인스턴스를 차례로 교체합니다."},
+     {"Trade-off: the rollout needs a spare host.", "트레이드오프: 배포하는 동안 여분의 호스트가 필요합니다."}},
+    {deploy_slow, operations, false, {"Bad deploy", "느린 버전 배포"},
+     {"Rolls out a version that responds slowly.", "응답이 느린 버전을 배포합니다."},
+     {"The rollout does not detect the regression, so you have to roll back.", "배포 과정에서 성능 저하를 감지하지 못하므로 직접 롤백해야 합니다."}},
+    {rollback, operations, false, {"Rollback", "롤백"},
+     {"Returns to the previous version.", "이전 버전으로 되돌립니다."},
+     {"Trade-off: a rollback takes as long as a deploy.", "트레이드오프: 롤백에도 배포만큼 시간이 걸립니다."}},
+    {0}};
+/* clang-format on */
+
+bool cure_is_offered(const struct cure *cure, const struct world *world)
+{
+    for (uint32_t id = 0;
+         cure->group == lettuce && (id = component_next(world, id, KIND_NONE)) != 0;)
+        if (cure->plan == redis_timeout ? uses_lettuce(world, id) : can_follow_failover(world, id))
+            return true;
+    return cure->group != lettuce;
+}
+
+void plan_cure(struct plan *plan, const struct world *world, const struct cure *cure,
+               const char *chosen)
+{
+    plan_begin(plan, world);
+    cure->plan(plan, component_find(world, chosen));
+}

@@ -1,0 +1,95 @@
+/*
+ * A plan: the lines of the language that one key stands for.  Making one changes nothing.
+ */
+#ifndef LAB_WORLD_EDIT_PLAN_H
+#define LAB_WORLD_EDIT_PLAN_H
+
+#include "lab/session/language/language.h"
+#include "sim/net/sql.h"
+
+#define PLAN_BYTES   16384
+#define PLAN_NAMES   32
+#define PLAN_CHANGES 256
+
+enum plan_action { PLAN_ADD_HOST, PLAN_ADD_COMPONENT, PLAN_REMOVE };
+
+/* A line of a plan that adds or removes something. */
+struct plan_change {
+    enum plan_action action;
+    size_t at; /* Where plan_next finds the line. */
+    char name[NAME_BYTES];
+    enum kind_id kind; /* This is KIND_NONE unless the line adds a component. */
+    bool is_copy;      /* The component has the settings of an existing one. */
+};
+
+struct plan {
+    const struct world *world;
+    char lines[PLAN_BYTES]; /* each ends with a newline */
+    size_t used;
+    char names[PLAN_NAMES][NAME_BYTES]; /* that it gives to new parts and machines */
+    uint32_t name_count;
+    char chosen[NAME_BYTES];    /* the part to go on with; "": any */
+    const char *const *refusal; /* why it cannot be done, in each language; NULL: it can */
+
+    /* plan_line records what each line does, so that nobody has to search `lines`. */
+    struct plan_change changes[PLAN_CHANGES];
+    uint32_t change_count;
+    bool changes_hosts; /* It may add, remove or resize a host, and so change the cost. */
+    bool is_design;     /* The brief defines the app, so Spring's defaults do not apply. */
+};
+
+void plan_begin(struct plan *plan, const struct world *world);
+/* Copies the line at *at (0 at first) and moves on; false at the end. */
+bool plan_next(const struct plan *plan, size_t *at, char line[COMMAND_BYTES]);
+
+/* Returns the first change with this action and name, or NULL. A NULL name matches any name. */
+const struct plan_change *plan_find(const struct plan *plan, enum plan_action action,
+                                    const char *name);
+/* Returns the addition of the chosen component, or else the first addition, or NULL. */
+const struct plan_change *plan_main_addition(const struct plan *plan);
+/* Drops the lines in order to rewrite them, but keeps the reserved names and the chosen one. */
+void plan_clear_lines(struct plan *plan);
+
+/* --- for those who make plans ------------------------------------------------------------------
+ */
+
+void plan_line(struct plan *plan, const char *format, ...) __attribute__((format(printf, 2, 3)));
+void plan_set(struct plan *plan, const char *name, const char *key, const char *value);
+void plan_choose(struct plan *plan, const char *name);
+/* A name that is free: `like` itself, or with the next number (web, web-2; app-1, app-2). */
+const char *plan_new_name(struct plan *plan, const char *like);
+
+/* A text setting as the part's configuration has it; "" when its kind has none such. */
+const char *setting_text(const struct world *world, uint32_t id, const char *key);
+/* Any setting, as a person would type it. */
+void setting_add(struct text *text, const struct world *world, uint32_t id, const char *key);
+bool setting_is(const struct world *world, uint32_t id, const char *key, const char *value);
+/* Adds " key=value", in quotes where it needs them. */
+void pair_add(struct text *text, const char *key, const char *value);
+/* The settings that name other parts; ends with NULL. */
+extern const char *const naming_keys[];
+
+/* The store or database whose copy it is, through all steps; itself when it is a master. */
+uint32_t master_of(const struct world *world, uint32_t store);
+
+static inline const char *name_of(const struct world *world, uint32_t id)
+{
+    return component_at(world, id)->name;
+}
+
+static inline bool is_kind(const struct world *world, uint32_t id, enum kind_id kind)
+{
+    return id != 0 && component_at(world, id)->kind == kind;
+}
+
+static inline bool is_database(const struct world *world, uint32_t id)
+{
+    return id != 0 && sql_is_database(component_at(world, id)->kind);
+}
+
+static inline bool speaks_sql(const struct world *world, uint32_t id)
+{
+    return id != 0 && sql_is_spoken(component_at(world, id)->kind);
+}
+
+#endif

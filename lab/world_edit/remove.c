@@ -1,0 +1,296 @@
+/* The lines that remove a part: first its callers are rewired, then it goes with its machine. */
+#include "lab/world_edit/remove.h"
+
+#include <string.h>
+
+#include "lab/world_edit/calls.h"
+#include "lab/world_edit/spring.h"
+#include "lab/world_edit/wiring.h"
+#include "sim/route/route.h"
+#include "sim/sentinel/sentinel.h"
+#include "sim/sql/table.h"
+
+#define GONE_MOST 256
+
+struct removal {
+    const struct world *world;
+    uint32_t gone[GONE_MOST], count;
+};
+
+static bool goes(const struct removal *removal, uint32_t id)
+{
+    for (uint32_t i = 0; i < removal->count; i++)
+        if (removal->gone[i] == id)
+            return true;
+    return false;
+}
+
+static bool take(struct removal *removal, uint32_t id)
+{
+    if (goes(removal, id) || removal->count == GONE_MOST)
+        return false;
+    removal->gone[removal->count++] = id;
+    return true;
+}
+
+/* The first part of a list that stays; 0: none. */
+static uint32_t first_left(const struct removal *removal, const char *list)
+{
+    char name[NAME_BYTES];
+    while (text_list_next(&list, name, sizeof name)) {
+        uint32_t id = component_find(removal->world, name);
+        if (id && !goes(removal, id))
+            return id;
+    }
+    return 0;
+}
+
+/* The master of this store's family afterwards; 0: nothing of it is left. */
+static uint32_t master_left(const struct removal *removal, uint32_t store)
+{
+    const struct world *world = removal->world;
+    uint32_t master = master_of(world, store);
+    if (!goes(removal, master))
+        return master;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
+        if (!goes(removal, id) && master_of(world, id) == master)
+            return id;
+    return 0;
+}
+
+/* Who does its work for a caller that named it with this key; 0: nobody. */
+static uint32_t heir_of(const struct removal *removal, uint32_t id, const char *key)
+{
+    const struct world *world = removal->world;
+    if (is_kind(world, id, KIND_SENTINEL))
+        id = asked_by(world, id);
+    if (list_has("watch,standby,dead-letter,read_from", key))
+        return 0;
+    if (is_kind(world, id, KIND_STORE))
+        return is_clustered(world, id) ? 0 : master_left(removal, id);
+    if (is_kind(world, id, KIND_PGBOUNCER))
+        id = asked_by(world, id);
+    if (is_kind(world, id, KIND_ENDPOINT) && !goes(removal, id))
+        return id;
+    if (is_kind(world, id, KIND_ENDPOINT))
+        id = asked_by(world, id);
+    if (is_database(world, id))
+        return master_left(removal, id);
+    if (is_kind(world, id, KIND_BALANCER)) {
+        uint32_t standby = first_left(removal, setting_text(world, id, "standby"));
+        return standby ? standby : first_left(removal, setting_text(world, id, "to"));
+    }
+    bool passes = is_kind(world, id, KIND_SERVER) && strcmp(key, "calls") == 0;
+    return passes ? first_left(removal, setting_text(world, id, "calls")) : 0;
+}
+
+/* A setting without those who go.  Returns the last of them; 0: it named none. */
+static uint32_t list_left(const struct removal *removal, uint32_t id, const char *key,
+                          struct text *left)
+{
+    char name[NAME_BYTES];
+    uint32_t lost = 0;
+    text_clear(left);
+    for (const char *list = setting_text(removal->world, id, key);
+         text_list_next(&list, name, sizeof name);) {
+        uint32_t named = component_find(removal->world, name);
+        if (named && goes(removal, named)) {
+            lost = named;
+        } else if (named) {
+            text_add(left, left->used ? "," : "");
+            text_add(left, name);
+        }
+    }
+    return lost;
+}
+
+/* What a setting says afterwards; false: it stays as it is. */
+static bool rewired(const struct removal *removal, uint32_t id, const char *key, struct text *value)
+{
+    const struct world *world = removal->world;
+    uint32_t lost = list_left(removal, id, key, value);
+    if (list_has("to,calls", key) && *setting_text(world, id, "via")) {
+        char via[LIST_BYTES];
+        uint32_t guide = list_left(removal, id, "via", &TEXT(via));
+        if (guide && !*via) { /* the last Sentinel goes: it asks the master by its name */
+            text_clear(value);
+            lost = guide;
+        }
+    }
+    uint32_t heir =
+        lost && !value->used && strcmp(key, "via") != 0 ? heir_of(removal, lost, key) : 0;
+    if (heir && heir != id)
+        text_add(value, name_of(world, heir));
+    if (lost && !value->used && strcmp(key, "sessions") == 0)
+        text_add(value, "memory");
+    return lost != 0;
+}
+
+static bool loses_all(const struct removal *removal, uint32_t id, const char *key)
+{
+    char value[LIST_BYTES];
+    return rewired(removal, id, key, &TEXT(value)) && !*value;
+}
+
+static bool is_orphan(const struct removal *removal, uint32_t id)
+{
+    const struct world *world = removal->world;
+    const struct component *part = component_at(world, id);
+    if (part->machine && goes(removal, part->machine))
+        return true;
+    if (part->kind == KIND_ALERT)
+        return goes(removal, component_next(world, 0, KIND_MONITOR));
+    if (part->kind == KIND_SENTINEL && goes(removal, sentinel_ask(world, part->name)))
+        return true; /* the master that it promoted */
+    if (part->kind == KIND_CLIENT && first_left(removal, setting_text(world, id, "via")))
+        return false;
+    return loses_all(removal, id, "to") || loses_all(removal, id, "from") ||
+           loses_all(removal, id, "watch");
+}
+
+/* A weight belongs to the server at its place. */
+static void weights_add(struct text *pairs, const struct removal *removal, uint32_t id)
+{
+    char name[NAME_BYTES], weight[NAME_BYTES], left[LIST_BYTES] = "";
+    struct text text = TEXT(left);
+    const char *servers = setting_text(removal->world, id, "to");
+    const char *weights = setting_text(removal->world, id, "weights");
+    if (!*weights)
+        return;
+    while (text_list_next(&servers, name, sizeof name) &&
+           text_list_next(&weights, weight, sizeof weight))
+        if (first_left(removal, name)) {
+            text_add(&text, text.used ? "," : "");
+            text_add(&text, weight);
+        }
+    pair_add(pairs, "weights", left);
+}
+
+/* Each call keeps its own settings.  A server that goes leaves its calls to its caller. */
+static void calls_left_add(struct text *pairs, const struct removal *removal, uint32_t id)
+{
+    const struct world *world = removal->world;
+    struct callees calls, its;
+    char via[LIST_BYTES];
+    uint32_t guide = list_left(removal, id, "via", &TEXT(via));
+    callees_read(&calls, world, id);
+    for (unsigned i = calls.count; i-- > 0;) {
+        uint32_t named = component_find(world, calls.at[i].name);
+        bool unguided = guide && !*via && is_kind(world, named, KIND_STORE);
+        if (!named || !(goes(removal, named) || unguided))
+            continue;
+        uint32_t heir = heir_of(removal, unguided ? guide : named, "calls");
+        if (heir && heir != id && is_kind(world, named, KIND_SERVER)) {
+            callees_read(&its, world, named);
+            callees_remove(&calls, i);
+            for (unsigned k = its.count; k-- > 0;)
+                if (first_left(removal, its.at[k].name) &&
+                    component_find(world, its.at[k].name) != id)
+                    callees_insert(&calls, i, its.at[k].name, its.at[k].values[CALL_OP],
+                                   its.at[k].values[CALL_KEYS]);
+        } else if (heir && heir != id) {
+            memcpy(calls.at[i].name, name_of(world, heir), NAME_BYTES);
+        } else {
+            callees_remove(&calls, i);
+        }
+    }
+    callees_add(pairs, &calls, world, id);
+}
+
+static void rewire(struct plan *plan, const struct removal *removal, uint32_t id)
+{
+    const struct kind *kind = component_kind(plan->world, id);
+    char pairs[COMMAND_BYTES] = "", value[LIST_BYTES];
+    struct text text = TEXT(pairs);
+    for (const char *const *key = naming_keys; *key; key++) {
+        int row = parameter_find(kind, *key);
+        if (row < 0 || !kind->parameters[row].running || !rewired(removal, id, *key, &TEXT(value)))
+            continue;
+        if (is_kind(plan->world, id, KIND_SERVER) && strcmp(*key, "calls") == 0 &&
+            (!*setting_text(plan->world, id, "via") || database_called(plan->world, id)))
+            calls_left_add(&text, removal, id);
+        else
+            pair_add(&text, *key, value);
+        if (strcmp(*key, "to") == 0)
+            weights_add(&text, removal, id);
+    }
+    if (text.used)
+        plan_line(plan, "set %s%s", name_of(plan->world, id), pairs);
+}
+
+/* After a failover the lines that built the world still call the new master a replica of the one
+ * that goes. */
+static void promotion_keep(struct plan *plan, const struct removal *removal, uint32_t store)
+{
+    const struct world *world = plan->world;
+    uint32_t master = master_of(world, store);
+    int row = parameter_find(catalog[KIND_STORE], "replicaof");
+    if (!goes(removal, master) && parameter_is_written(world, master, (unsigned)row))
+        plan_set(plan, name_of(world, master), "replicaof", "");
+}
+
+static bool is_empty(const struct removal *removal, uint32_t machine)
+{
+    const struct world *world = removal->world;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
+        if (id != machine && component_at(world, id)->machine == machine && !goes(removal, id))
+            return false;
+    return true;
+}
+
+static void removal_find(struct removal *removal, uint32_t first)
+{
+    const struct world *world = removal->world;
+    for (bool more = take(removal, first); more;) {
+        more = false;
+        for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
+            more = (!goes(removal, id) && is_orphan(removal, id) && take(removal, id)) || more;
+    }
+    for (uint32_t i = 0; i < removal->count; i++) {
+        uint32_t machine = component_at(world, removal->gone[i])->machine;
+        if (machine && is_empty(removal, machine))
+            take(removal, machine);
+    }
+}
+
+void plan_remove(struct plan *plan, const struct world *world, const char *name)
+{
+    static const char *const nothing[LANGUAGES] = {"There is no component to remove.",
+                                                   "삭제할 구성 요소가 없습니다."};
+    static const char *const outside[LANGUAGES] = {
+        "This is your app. Stop it from the terminal where it runs.",
+        "직접 실행한 앱이므로 해당 터미널에서 종료하세요."};
+    static const char *const in_use[LANGUAGES] = {
+        "A route or table depends on this component. Change or remove the dependency first.",
+        "이 구성 요소를 사용하는 라우트나 테이블을 먼저 수정하거나 삭제하세요."};
+    struct removal removal = {.world = world};
+    uint32_t first = component_find(world, name);
+    plan_begin(plan, world);
+    if (!first || first == world->self || first == world->network ||
+        is_kind(world, first, KIND_GUEST)) {
+        plan->refusal = is_kind(world, first, KIND_GUEST) ? outside : nothing;
+        return;
+    }
+    removal_find(&removal, first);
+    for (const uint32_t *id = removal.gone; id < removal.gone + removal.count; id++)
+        if (route_user(world, *id) || (is_database(world, *id) && table_user(world, *id))) {
+            plan->refusal = in_use;
+            return;
+        }
+    if (is_kind(world, first, KIND_STORE) && !is_clustered(world, first))
+        promotion_keep(plan, &removal, first);
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
+        size_t before = plan->used;
+        if (!goes(&removal, id) && !is_clustered(world, id)) /* a cluster sees to that itself */
+            rewire(plan, &removal, id);
+        if (plan->used > before && !plan->chosen[0])
+            plan_choose(plan, name_of(world, id));
+    }
+    for (uint32_t i = removal.count; i-- > 0;)
+        if (!is_kind(world, removal.gone[i], KIND_MACHINE))
+            plan_line(plan, "remove %s", name_of(world, removal.gone[i]));
+    for (uint32_t i = 0; i < removal.count; i++)
+        if (is_kind(world, removal.gone[i], KIND_MACHINE))
+            plan_line(plan, "remove %s", name_of(world, removal.gone[i]));
+    spring_complete_plan(plan);
+}

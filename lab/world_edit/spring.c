@@ -1,0 +1,306 @@
+/* Compares what each server and worker uses before and after a plan.  See spring.h. */
+#include "lab/world_edit/spring.h"
+
+#include <string.h>
+
+#include "lab/world_edit/add_plans.h"
+#include "lab/world_edit/calls.h"
+#include "lab/world_edit/wiring.h"
+#include "lab/session/language/script.h"
+#include "sim/pairs.h"
+
+enum {
+    USES_CALLS = 1,
+    USES_REDIS = 2,
+    USES_SENTINEL = 4,
+    USES_CLUSTER = 8,
+    USES_CACHE = 16,
+    USES_JPA = 32,       /* It is a blocking server with a database, and without read_from. */
+    USES_KAFKA = 64,     /* It is a Kafka listener whose calls can fail. */
+    USES_RABBITMQ = 128, /* It is a RabbitMQ listener whose calls can fail. */
+    USES_BUS = 256
+};
+
+/* Each setting has an effect only with its backend.  Those with a value are Spring's defaults. */
+static const struct {
+    unsigned needs;
+    const char *key, *value;
+} spring_defaults[] = {{USES_REDIS, "redis_client", "lettuce"},
+                       {USES_JPA, "open-in-view", "yes"},
+                       {USES_KAFKA, "max-failures", "10"},
+                       {USES_RABBITMQ, "default-requeue-rejected", "yes"},
+                       {USES_RABBITMQ, "max-failures", NULL},
+                       {USES_KAFKA | USES_RABBITMQ, "failure-backoff", NULL},
+                       {USES_REDIS, "disconnectedBehavior", NULL},
+                       {USES_REDIS, "reconnectDelay", NULL},
+                       {USES_REDIS, "tcpUserTimeout", NULL},
+                       {USES_SENTINEL, "lettuce.read-from", NULL},
+                       {USES_CLUSTER, "cluster.refresh.adaptive", NULL},
+                       {USES_CLUSTER, "cluster.refresh.period", NULL},
+                       {USES_CACHE, "cache_timeout", NULL},
+                       {USES_CALLS | USES_BUS, "calls_timeout", NULL},
+                       {USES_CALLS, "calls_op", NULL},
+                       {USES_CALLS, "calls_keys", NULL}};
+
+/* A component as it will be after a plan. */
+struct planned {
+    const struct world *world;
+    const struct plan *plan; /* With NULL, it is the component as it is now. */
+    const char *name;
+};
+
+/* Returns the name of the component that an `add` or `set` line configures, or "". */
+static const char *line_subject(const struct script_line *line)
+{
+    return script_line_is(line, "add")   ? command_word(&line->command, 2)
+           : script_line_is(line, "set") ? command_word(&line->command, 1)
+                                         : "";
+}
+
+/* Writes the setting's value, and returns whether the plan gives it. */
+static bool planned_value(const struct planned *planned, const char *key, struct text *value)
+{
+    uint32_t id = component_find(planned->world, planned->name);
+    char text[COMMAND_BYTES];
+    struct script_line line;
+    bool is_given = false;
+    text_clear(value);
+    if (id)
+        setting_add(value, planned->world, id, key);
+    for (size_t at = 0; planned->plan && plan_next(planned->plan, &at, text);) {
+        script_parse_line(&line, text);
+        const char *given = command_value_of(&line.command, key);
+        if (given && strcmp(line_subject(&line), planned->name) == 0) {
+            text_clear(value);
+            text_add(value, given);
+            is_given = true;
+        }
+    }
+    return is_given;
+}
+
+static bool planned_is(const struct planned *planned, const char *key, const char *values)
+{
+    char value[LIST_BYTES];
+    planned_value(planned, key, &TEXT(value));
+    return *value && list_has(values, value);
+}
+
+static enum kind_id planned_kind(const struct planned *planned)
+{
+    const struct plan_change *added =
+        planned->plan ? plan_find(planned->plan, PLAN_ADD_COMPONENT, planned->name) : NULL;
+    uint32_t id = component_find(planned->world, planned->name);
+    return added ? added->kind
+           : id  ? (enum kind_id)component_at(planned->world, id)->kind
+                 : KIND_NONE;
+}
+
+/* Returns the kinds of the components that a setting names, as one bit for each kind. */
+static uint64_t kinds_named(const struct planned *planned, const char *key, bool *is_cluster)
+{
+    char value[LIST_BYTES], name[NAME_BYTES];
+    uint64_t kinds = 0;
+    planned_value(planned, key, &TEXT(value));
+    for (const char *list = value; text_list_next(&list, name, sizeof name);) {
+        struct planned named = {planned->world, planned->plan, name};
+        uint32_t id = component_find(planned->world, name);
+        if (is_kind(planned->world, id, KIND_BALANCER) && asked_by(planned->world, id))
+            named.name = name_of(planned->world, asked_by(planned->world, id));
+        enum kind_id kind = planned_kind(&named);
+        kinds |= kind == KIND_NONE ? 0 : UINT64_C(1) << kind;
+        *is_cluster |= is_clustered(planned->world, id);
+    }
+    return kinds;
+}
+
+static bool has_kind(uint64_t kinds, enum kind_id kind)
+{
+    return kinds >> kind & 1;
+}
+
+static unsigned backends_used(const struct planned *planned)
+{
+    bool is_cluster = false, has_sql = false, ignored = false;
+    uint64_t calls = kinds_named(planned, "calls", &ignored),
+             cache = kinds_named(planned, "cache", &is_cluster),
+             from = calls ? kinds_named(planned, "from", &ignored) : 0,
+             all = calls | kinds_named(planned, "via", &is_cluster) |
+                   kinds_named(planned, "sessions", &is_cluster) |
+                   kinds_named(planned, "calls_at_start", &ignored);
+    for (unsigned kind = 1; kind < KIND_COUNT; kind++)
+        has_sql |= sql_is_spoken(kind) && has_kind(calls, kind);
+    bool has_sentinel = has_kind(all | cache, KIND_SENTINEL);
+    bool has_jpa = has_sql && planned_kind(planned) == KIND_SERVER &&
+                   !planned_is(planned, "model", "eventloop") &&
+                   !planned_is(planned, "stack", "webflux,netty,node") &&
+                   !kinds_named(planned, "read_from", &ignored);
+    bool requeues = has_kind(from, KIND_RABBITMQ) && !planned_is(planned, "ack", "before,none");
+    bool publishes =
+        kinds_named(planned, "publish", &ignored) || kinds_named(planned, "bus", &ignored);
+    return (all ? USES_CALLS : 0U) | (publishes ? USES_BUS : 0U) | (cache ? USES_CACHE : 0U) |
+           (has_jpa ? USES_JPA : 0U) |
+           (has_sentinel || has_kind(all | cache, KIND_STORE) ? USES_REDIS : 0U) |
+           (has_sentinel ? USES_SENTINEL : 0U) | (is_cluster ? USES_CLUSTER : 0U) |
+           (has_kind(from, KIND_KAFKA) ? USES_KAFKA : 0U) | (requeues ? USES_RABBITMQ : 0U);
+}
+
+static unsigned backends_used_now(const struct world *world, uint32_t id)
+{
+    return id ? backends_used(&(struct planned){world, NULL, name_of(world, id)}) : 0;
+}
+
+/* The standby behind a failover endpoint serves no reads, so it does not count. */
+static bool calls_replicated_database(const struct planned *planned)
+{
+    const struct world *world = planned->world;
+    char value[LIST_BYTES], name[NAME_BYTES];
+    planned_value(planned, "calls", &TEXT(value));
+    for (const char *list = value; text_list_next(&list, name, sizeof name);) {
+        uint32_t called = component_find(world, name);
+        called = is_kind(world, called, KIND_PGBOUNCER) ? asked_by(world, called) : called;
+        for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
+            if (is_database(world, id) && id != called && master_of(world, id) == called)
+                return true;
+    }
+    return false;
+}
+
+/* Returns the backends whose defaults the component should get. */
+static unsigned backends_gained(const struct planned *planned, unsigned before, unsigned after)
+{
+    const struct plan_change *added = plan_find(planned->plan, PLAN_ADD_COMPONENT, planned->name);
+    char limit[LIST_BYTES];
+    unsigned gained = after & ~before;
+    if ((added && added->is_copy) || planned_is(planned, "stack", "node"))
+        return 0;
+    if ((gained & USES_JPA) && calls_replicated_database(planned))
+        gained &= ~(unsigned)USES_JPA;
+    planned_value(planned, "max-failures", &TEXT(limit));
+    if (*limit && strcmp(limit, "no") != 0) /* Such a listener never requeues. */
+        gained &= ~(unsigned)USES_RABBITMQ;
+    return gained;
+}
+
+static void pair_remove(struct command *command, const char *key)
+{
+    size_t bytes = strlen(key);
+    uint16_t count = 0;
+    for (unsigned i = 0; i < command->count; i++) {
+        const char *word = command_word(command, i);
+        if (strncmp(word, key, bytes) != 0 || word[bytes] != '=')
+            command->words[count++] = command->words[i];
+    }
+    command->count = count;
+}
+
+/* Writes the last line about a server or worker, with the settings that follow from the plan. */
+static void line_complete(const struct planned *planned, struct command *command, struct text *line)
+{
+    const struct world *world = planned->world;
+    uint32_t id = component_find(world, planned->name);
+    const struct kind *kind = catalog[planned_kind(planned)];
+    unsigned before = backends_used_now(world, id), after = backends_used(planned);
+    unsigned gained = backends_gained(planned, before, after);
+    char pairs[LIST_BYTES] = "", value[LIST_BYTES];
+    struct text added = TEXT(pairs);
+    for (size_t i = 0; i < sizeof spring_defaults / sizeof *spring_defaults; i++) {
+        const char *key = spring_defaults[i].key;
+        unsigned needs = spring_defaults[i].needs;
+        int row = parameter_find(kind, key);
+        if (row < 0)
+            continue;
+        bool is_written = id && parameter_is_written(world, id, (unsigned)row);
+        bool is_given = planned_value(planned, key, &TEXT(value));
+        /* An explicit opt-out stays, so that it still applies to the next backend. */
+        bool opts_out =
+            spring_defaults[i].value && strcmp(value, kind->parameters[row].initial) == 0;
+        if ((gained & needs) && spring_defaults[i].value && !is_written && !is_given) {
+            pair_add(&added, key, spring_defaults[i].value);
+        } else if ((before & needs) && !(after & needs) && (is_written || is_given) && !opts_out) {
+            pair_remove(command, key);
+            pair_add(&added, key, PARAMETER_UNSET);
+        }
+    }
+    language_join(line, command);
+    text_add(line, pairs);
+}
+
+static bool is_mentioned_later(const struct plan *plan, size_t at, const char *name)
+{
+    char text[COMMAND_BYTES];
+    struct script_line line;
+    while (plan_next(plan, &at, text)) {
+        script_parse_line(&line, text);
+        if (strcmp(line_subject(&line), name) == 0)
+            return true;
+    }
+    return false;
+}
+
+void spring_complete_plan(struct plan *plan)
+{
+    static struct plan original; /* It is too large for the stack. */
+    char text[COMMAND_BYTES], completed[2 * COMMAND_BYTES];
+    struct script_line line;
+    if (plan->refusal)
+        return;
+    original = *plan;
+    plan_clear_lines(plan);
+    for (size_t at = 0; plan_next(&original, &at, text);) {
+        script_parse_line(&line, text);
+        char name[NAME_BYTES];
+        text_add(&TEXT_CLEARED(name), line_subject(&line));
+        const struct planned planned = {plan->world, &original, name};
+        enum kind_id kind = planned_kind(&planned);
+        uint32_t id = component_find(plan->world, name);
+        /* Routes name their own backends, and no plan changes them. */
+        bool is_completed = (kind == KIND_SERVER || kind == KIND_WORKER) &&
+                            !(id && runs_routes(plan->world, id)) &&
+                            !is_mentioned_later(&original, at, name);
+        if (is_completed)
+            line_complete(&planned, &line.command, &TEXT_CLEARED(completed));
+        plan_line(plan, "%s", is_completed ? completed : text);
+    }
+}
+
+void spring_prepare_for_replica(struct plan *plan, uint32_t primary)
+{
+    const struct world *world = plan->world;
+    for (uint32_t id = 0; primary && (id = component_next(world, id, KIND_SERVER)) != 0;)
+        if (database_near(world, database_called(world, id)) == primary &&
+            setting_is(world, id, "open-in-view", "yes"))
+            plan_set(plan, name_of(world, id), "open-in-view", "no");
+}
+
+bool uses_lettuce(const struct world *world, uint32_t id)
+{
+    return setting_is(world, id, "redis_client", "lettuce") &&
+           (runs_routes(world, id) || (backends_used_now(world, id) & USES_REDIS));
+}
+
+const char *lettuce_timeout_key(const struct world *world, uint32_t id)
+{
+    return *setting_text(world, id, "cache") ? "cache_timeout" : "calls_timeout";
+}
+
+const struct edit *lettuce_failover_edit(const struct world *world, uint32_t id)
+{
+    static const struct edit read_from = {"lettuce.read-from", {"none", "upstream"}},
+                             refresh = {"cluster.refresh.period", {"off", "5s", "30s"}};
+    unsigned used = uses_lettuce(world, id) ? backends_used_now(world, id) : 0;
+    return used & USES_SENTINEL ? &read_from : used & USES_CLUSTER ? &refresh : NULL;
+}
+
+unsigned spring_edits(const struct world *world, uint32_t id, struct edit edits[SPRING_EDITS_MAX])
+{
+    unsigned count = 0;
+    if (id && uses_lettuce(world, id))
+        edits[count++] =
+            (struct edit){lettuce_timeout_key(world, id), {"200ms", "1s", "5s", "1min"}};
+    if (id && lettuce_failover_edit(world, id))
+        edits[count++] = *lettuce_failover_edit(world, id);
+    if (backends_used_now(world, id) & USES_JPA)
+        edits[count++] = (struct edit){"open-in-view", {"yes", "no"}};
+    return count;
+}

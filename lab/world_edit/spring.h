@@ -1,0 +1,25 @@
+/* Spring Boot's defaults for the servers and workers that the sandbox's menus connect. */
+#ifndef LAB_WORLD_EDIT_SPRING_H
+#define LAB_WORLD_EDIT_SPRING_H
+
+#include "lab/world_edit/edit.h"
+
+/* Completes a finished plan.  A server or worker gets Spring's value for each backend that it
+ * gains, unless a command has set that parameter, and loses the settings of a backend that goes. */
+void spring_complete_plan(struct plan *plan);
+/* Turns open-in-view off in the servers of a database that is getting a read replica. */
+void spring_prepare_for_replica(struct plan *plan, uint32_t primary);
+
+/* Whether the component calls Redis through Lettuce. */
+bool uses_lettuce(const struct world *world, uint32_t id);
+/* Returns the parameter that limits the component's Redis commands. */
+const char *lettuce_timeout_key(const struct world *world, uint32_t id);
+/* Returns the setting that makes Lettuce follow a failover, with the recommended value second.
+ * It returns NULL unless the component reaches Sentinels or a Redis Cluster through Lettuce. */
+const struct edit *lettuce_failover_edit(const struct world *world, uint32_t id);
+
+#define SPRING_EDITS_MAX 3
+/* Lists the Spring settings that affect the component, and returns their number. */
+unsigned spring_edits(const struct world *world, uint32_t id, struct edit edits[SPRING_EDITS_MAX]);
+
+#endif

@@ -1,0 +1,195 @@
+/* Finding the part that an addition belongs to, and putting parts on new machines. */
+#include "lab/world_edit/wiring.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "sim/route/process_routes.h"
+
+/* --- finding ---------------------------------------------------------------------------------- */
+
+uint32_t asked_by(const struct world *world, uint32_t id)
+{
+    char name[NAME_BYTES];
+    for (const char *const *key = naming_keys; *key; key++) {
+        const char *list = setting_text(world, id, *key);
+        if (text_list_next(&list, name, sizeof name) && component_find(world, name))
+            return component_find(world, name);
+    }
+    return 0;
+}
+
+bool names_part(const struct world *world, uint32_t id, const char *name)
+{
+    for (const char *const *key = naming_keys; *key; key++)
+        if (list_has(setting_text(world, id, *key), name))
+            return true;
+    return false;
+}
+
+uint32_t nearest_of(const struct world *world, uint32_t chosen, enum kind_id kind)
+{
+    uint32_t at = chosen;
+    for (unsigned i = 0; at && i < FOLLOWED_MOST; i++, at = asked_by(world, at))
+        if (is_kind(world, at, kind))
+            return at;
+    for (uint32_t id = 0; (id = component_next(world, id, kind)) != 0;)
+        if (chosen && names_part(world, id, name_of(world, chosen)))
+            return id;
+    return component_next(world, 0, kind);
+}
+
+uint32_t balancer_before(const struct world *world, uint32_t server)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_BALANCER)) != 0;)
+        if (list_has(setting_text(world, id, "to"), name_of(world, server)))
+            return id;
+    return 0;
+}
+
+bool is_peer(const struct world *world, uint32_t server, uint32_t other)
+{
+    uint32_t balancer = balancer_before(world, server);
+    return other == server ||
+           (balancer && list_has(setting_text(world, balancer, "to"), name_of(world, other)));
+}
+
+bool is_clustered(const struct world *world, uint32_t id)
+{
+    return is_kind(world, id, KIND_STORE) && setting_is(world, id, "cluster-enabled", "yes");
+}
+
+bool runs_routes(const struct world *world, uint32_t id)
+{
+    uint32_t routes[ROUTES_MAX];
+    return routes_served(world, id, routes) > (*setting_text(world, id, "scheduled") != 0) ||
+           *setting_text(world, id, "route");
+}
+
+bool calls_nobody(const struct world *world, uint32_t id)
+{
+    return !*setting_text(world, id, "calls") && !*setting_text(world, id, "via") &&
+           !runs_routes(world, id);
+}
+
+bool is_alone_on_host(const struct world *world, uint32_t id)
+{
+    uint32_t host = component_at(world, id)->machine;
+    for (uint32_t other = 0; (other = component_next(world, other, KIND_NONE)) != 0;)
+        if (other != id && other != host && component_at(world, other)->machine == host)
+            return false;
+    return true;
+}
+
+void members_add(struct text *list, const struct world *world, uint32_t member)
+{
+    const char *join = setting_text(world, member, "join");
+    const char *first = *join ? join : name_of(world, member);
+    if (is_kind(world, member, KIND_RABBITMQ) && !component_find(world, first))
+        first = name_of(world, member); /* Without their first node, they share no queue. */
+    text_clear(list);
+    for (uint32_t id = 0;
+         (id = component_next(world, id, (enum kind_id)component_at(world, member)->kind)) != 0;)
+        if (is_clustered(world, id) || strcmp(name_of(world, id), first) == 0 ||
+            strcmp(setting_text(world, id, "join"), first) == 0) {
+            text_add(list, list->used ? "," : "");
+            text_add(list, name_of(world, id));
+        }
+}
+
+/* --- making ----------------------------------------------------------------------------------- */
+
+const char *put_part(struct plan *plan, const char *kind, const char *like, const char *on,
+                     const char *settings)
+{
+    const char *name = plan_new_name(plan, like), *machine = plan_new_name(plan, on);
+    plan_line(plan, "machine %s", machine);
+    plan_line(plan, "add %s %s on %s%s%s", kind, name, machine, *settings ? " " : "", settings);
+    return name;
+}
+
+const char *put_with(struct plan *plan, const char *kind, const char *like, const char *on,
+                     const char *key, const char *list, const char *settings)
+{
+    char all[COMMAND_BYTES];
+    snprintf(all, sizeof all, "%s=%s%s%s", key, list, *settings ? " " : "", settings);
+    return put_part(plan, kind, like, on, all);
+}
+
+/* What commands gave it, but for the keys of a list. */
+static void written_add(struct text *text, const struct world *world, uint32_t id, const char *but)
+{
+    const struct kind *kind = component_kind(world, id);
+    for (unsigned i = 0; i < kind->parameter_count; i++) {
+        char value[LIST_BYTES] = "";
+        if (!parameter_is_written(world, id, i) || list_has(but, kind->parameters[i].name))
+            continue;
+        setting_add(&TEXT(value), world, id, kind->parameters[i].name);
+        if (*value || *kind->parameters[i].initial)
+            pair_add(text, kind->parameters[i].name, value);
+    }
+}
+
+/* A copy of `db` on `db-1` would be `db-2` on `db-3`, because components and hosts share their
+ * names.  Its host is called `db-2-host` instead. */
+static const char *new_host_name(struct plan *plan, const char *component, const char *like)
+{
+    char host[NAME_BYTES];
+    size_t stem = strcspn(like, "0123456789");
+    if (strncmp(component, like, stem) != 0 && !strstr(like, "-host"))
+        return plan_new_name(plan, like);
+    snprintf(host, sizeof host, "%.24s-host", component);
+    return plan_new_name(plan, host);
+}
+
+const char *put_like(struct plan *plan, uint32_t id, const char *but, const char *more)
+{
+    const struct world *world = plan->world;
+    char settings[COMMAND_BYTES] = "";
+    struct text text = TEXT(settings);
+    uint32_t on = component_at(world, id)->machine;
+    const char *name = plan_new_name(plan, name_of(world, id));
+    const char *machine = new_host_name(plan, name, name_of(world, on));
+    written_add(&text, world, on, "");
+    plan_line(plan, "machine %s%s", machine, settings);
+    text_clear(&text);
+    written_add(&text, world, id, but);
+    plan_line(plan, "add %s %s on %s%s%s", component_kind(world, id)->name, name, machine, settings,
+              more);
+    if (!plan->refusal)
+        plan->changes[plan->change_count - 1].is_copy = true;
+    return name;
+}
+
+void put_empty_again(struct plan *plan, uint32_t redis)
+{
+    const struct world *world = plan->world;
+    const struct component *part = component_at(world, redis);
+    char settings[COMMAND_BYTES] = "";
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;) {
+        if (names_part(world, id, part->name) &&
+            !plan_find(plan, PLAN_REMOVE, name_of(world, id)) &&
+            !(is_kind(world, id, KIND_SERVER) && setting_is(world, id, "calls", part->name)))
+            return;
+    }
+    if (!part->up || world->now_ns == 0 || master_of(world, redis) != redis)
+        return;
+    written_add(&TEXT(settings), world, redis, "");
+    plan_line(plan, "remove %s", part->name);
+    plan_line(plan, "add store %s on %s%s", part->name, name_of(world, part->machine), settings);
+}
+
+void put_towards(struct plan *plan, uint32_t id, const char *key, const char *to)
+{
+    const struct world *world = plan->world;
+    const struct component *part = component_at(world, id);
+    char settings[COMMAND_BYTES] = "";
+    if (part->kind != KIND_CLIENT || !part->up || world->now_ns == 0) {
+        plan_set(plan, part->name, key, to);
+        return;
+    }
+    written_add(&TEXT(settings), world, id, key);
+    plan_line(plan, "remove %s", part->name);
+    plan_line(plan, "add client %s on %s %s=%s%s", part->name, name_of(world, part->machine), key,
+              to, settings);
+}

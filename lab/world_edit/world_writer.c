@@ -1,0 +1,434 @@
+/* Folds the commands of a session into one line a part, in an order that builds. */
+#include "lab/world_edit/world_writer.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "lab/world_edit/plan.h"
+#include "lab/base/files/grow.h"
+#include "lab/session/language/chain.h"
+#include "lab/session/language/script.h"
+#include "sim/pairs.h"
+
+enum writing { UNWRITTEN, UNDER_WAY, WRITTEN };
+
+struct entry {
+    struct command command;
+    unsigned name;           /* the word that names it; 0: a line that makes no part */
+    unsigned pairs;          /* its first key=value */
+    const struct kind *kind; /* NULL: no part */
+    bool gone;               /* it is written only where another one cannot be made without it */
+    enum writing writing;
+};
+
+struct recipe {
+    struct entry *entries;
+    uint32_t count, limit;
+    FILE *out, *late; /* late: what waits until all parts are there */
+};
+
+static bool is(const struct command *command, const char *verbs_list)
+{
+    return list_has(verbs_list, command_word(command, 0));
+}
+
+bool command_builds(const struct command *command)
+{
+    return command_effect(command) == EFFECT_BUILD;
+}
+
+static struct entry *entry_named(const struct recipe *recipe, const char *name)
+{
+    for (uint32_t i = recipe->count; i-- > 0;) {
+        struct entry *entry = &recipe->entries[i];
+        if (entry->name && strcmp(command_word(&entry->command, entry->name), name) == 0)
+            return entry;
+    }
+    return NULL;
+}
+
+/* --- words ------------------------------------------------------------------------------------ */
+
+static bool word_push(struct command *command, const char *word)
+{
+    size_t bytes = strlen(word) + 1;
+    if (command->count == COMMAND_WORDS || command->used + bytes > sizeof command->bytes)
+        return false;
+    bool empty = bytes > 1 && strchr(word, '=') == word + bytes - 2;
+    command->words[command->count++] =
+        (struct command_word){.start = command->used, .quoted = empty};
+    memcpy(command->bytes + command->used, word, bytes);
+    command->used = (uint16_t)(command->used + bytes);
+    return true;
+}
+
+/* Whether the pair only unsets a parameter, so that a file can leave it out.  A preset would set
+ * the parameter again. */
+static bool is_omitted(const struct kind *kind, int row, const char *pair)
+{
+    for (const struct preset *preset = kind->presets; preset && preset->choice; preset++)
+        if (preset->sets == row)
+            return false;
+    return row >= 0 && pair_unsets(&kind->parameters[row], pair);
+}
+
+/* Setting `pair` undoes what an earlier command gave this row: stack=tomcat sets maxThreads. */
+static bool overrides(const struct kind *kind, const char *pair, int earlier)
+{
+    int row = parameter_of_pair(kind, pair);
+    uint64_t choice;
+    struct error error;
+    if (row < 0 || earlier < 0 || row == earlier)
+        return row >= 0 && row == earlier;
+    if (kind == catalog[KIND_MACHINE] && strcmp(kind->parameters[row].name, "disk") == 0)
+        return list_has("disk-bandwidth,fsync", kind->parameters[earlier].name);
+    if (kind == catalog[KIND_CLIENT] && strcmp(kind->parameters[earlier].name, "interval") == 0)
+        return strncmp(pair, "mode=", strlen("mode=")) == 0 && strcmp(pair, "mode=poll") != 0;
+    for (const struct preset *preset = kind->presets; preset && preset->choice; preset++)
+        if (preset->parameter == row && preset->sets == earlier &&
+            value_parse(strchr(pair, '=') + 1, UNIT_CHOICE, kind->parameters[row].named, &choice,
+                        &error) &&
+            choice == preset->choice)
+            return true;
+    return false;
+}
+
+/* The pairs of a `set` go into the line that makes the part.  False: it has no room for them. */
+static bool pairs_merge(struct entry *entry, const struct command *pairs)
+{
+    struct command merged = {0};
+    bool fits = true;
+    for (unsigned i = 0; i < entry->command.count; i++) {
+        const char *word = command_word(&entry->command, i);
+        bool stays = true;
+        for (unsigned k = 0; k < pairs->count && i >= entry->pairs; k++)
+            stays = stays && !overrides(entry->kind, command_word(pairs, k),
+                                        parameter_of_pair(entry->kind, word));
+        if (stays)
+            word_push(&merged, word);
+    }
+    for (unsigned k = 0; k < pairs->count; k++) {
+        const char *pair = command_word(pairs, k), *value = strchr(pair, '=');
+        int row = parameter_of_pair(entry->kind, pair);
+        const char *initial = row >= 0 ? entry->kind->parameters[row].initial : NULL;
+        if (is_omitted(entry->kind, row, pair))
+            continue;
+        if (!value || value[1] || !initial || *initial) /* calls="" says nothing */
+            fits = fits && word_push(&merged, pair);
+    }
+    if (fits)
+        entry->command = merged;
+    return fits;
+}
+
+/* --- folding ---------------------------------------------------------------------------------- */
+
+static struct entry *entry_new(struct recipe *recipe, const struct command *command)
+{
+    recipe->entries =
+        array_grow(recipe->entries, recipe->count, &recipe->limit, sizeof *recipe->entries);
+    recipe->entries[recipe->count] = (struct entry){.command = *command};
+    return &recipe->entries[recipe->count++];
+}
+
+static void part_fold(struct recipe *recipe, const struct command *command)
+{
+    bool added = is(command, "add"), alert = is(command, "alert");
+    unsigned name = added ? 2 : 1;
+    struct entry *entry = entry_named(recipe, command_word(command, name));
+    if (entry) /* the name was free again */
+        entry->name = 0;
+    entry = entry_new(recipe, command);
+    entry->name = name;
+    entry->pairs = added ? 5 : is(command, "machine") ? 2 : 3;
+    entry->kind = catalog[alert ? KIND_ALERT : is(command, "route") ? KIND_ROUTE : KIND_MACHINE];
+    for (unsigned k = 1; k < KIND_COUNT && added; k++)
+        if (kind_is_called(catalog[k], command_word(command, 1)))
+            entry->kind = catalog[k];
+}
+
+/* `set NAME key=value ...` or `set NAME.key=value ...`; false: it is about a link or the network.
+ */
+static bool set_fold(struct recipe *recipe, const struct command *command)
+{
+    char name[NAME_BYTES];
+    struct command pairs = {0};
+    const char *first = command_word(command, 1);
+    size_t bytes = strcspn(first, ".");
+    snprintf(name, sizeof name, "%.*s", (int)bytes, first);
+    struct entry *entry = entry_named(recipe, name);
+    if (first[bytes])
+        word_push(&pairs, first + bytes + 1);
+    for (unsigned i = 2; i < command->count; i++)
+        word_push(&pairs, command_word(command, i));
+    return entry && strchr(command_word(&pairs, 0), '=') && pairs_merge(entry, &pairs);
+}
+
+/* A word, or a piece of one: a~b, cache.rate, a:. */
+static bool mentions(const struct command *command, const char *name)
+{
+    size_t bytes = strlen(name);
+    for (unsigned i = 1; i < command->count; i++)
+        for (const char *at = command_word(command, i); *at; at += *at != 0) {
+            size_t piece = strcspn(at, "~.=,");
+            if (piece == bytes && memcmp(at, name, bytes) == 0)
+                return true;
+            at += piece;
+        }
+    return false;
+}
+
+/* Links and schedules that name it go with it. */
+static void remove_fold(struct recipe *recipe, const struct command *command)
+{
+    const char *name = command_word(command, 1);
+    struct entry *part = entry_named(recipe, name);
+    if (!part) {
+        entry_new(recipe, command); /* a link */
+        return;
+    }
+    part->gone = true;
+    for (uint32_t i = 0; i < recipe->count; i++) {
+        struct entry *entry = &recipe->entries[i];
+        if (is(&entry->command, "route,edit") ? strcmp(command_word(&entry->command, 1), name) == 0
+                                              : !entry->kind && !is(&entry->command, "cluster") &&
+                                                    mentions(&entry->command, name))
+            entry->gone = true;
+    }
+}
+
+static void fold(struct recipe *recipe, const struct command *command)
+{
+    const struct entry *named = entry_named(recipe, command_word(command, 1));
+    if (is(command, "machine,add,alert") || (is(command, "route") && (!named || named->gone)))
+        part_fold(recipe, command);
+    else if (is(command, "remove"))
+        remove_fold(recipe, command);
+    else if (!is(command, "world") && !(is(command, "set") && set_fold(recipe, command)))
+        entry_new(recipe, command);
+}
+
+/* --- writing ---------------------------------------------------------------------------------- */
+
+static void line_write(FILE *out, const struct command *command)
+{
+    char line[2 * COMMAND_BYTES] = "";
+    language_join(&TEXT(line), command);
+    fprintf(out, "%s\n", line);
+}
+
+static void entry_write(struct recipe *recipe, struct entry *entry);
+
+/* Writes the parts of a list first.  False: one of them waits for the part that asks.  A step of
+ * a route never calls a client, so with `of_route` such a name is only one of its variables. */
+static bool list_write(struct recipe *recipe, const char *list, bool of_route)
+{
+    char name[NAME_BYTES];
+    bool there = true;
+    while (text_list_next(&list, name, sizeof name)) {
+        name[strcspn(name, ":;\n")] = 0; /* a share of a mix, or the end of a step */
+        struct entry *named = entry_named(recipe, name);
+        if (named && of_route && named->kind == catalog[KIND_CLIENT])
+            continue;
+        if (named)
+            entry_write(recipe, named);
+        there = there && (!named || named->writing == WRITTEN);
+    }
+    return there;
+}
+
+static bool is_naming(const struct entry *entry, const char *pair)
+{
+    int row = parameter_of_pair(entry->kind, pair);
+    if (row >= 0 && list_has("route,scheduled,references,history,history_route",
+                             entry->kind->parameters[row].name))
+        return true;
+    for (const char *const *key = naming_keys; *key && row >= 0; key++)
+        if (strcmp(entry->kind->parameters[row].name, *key) == 0)
+            return true;
+    return false;
+}
+
+/* Writes the components that a route's steps name.  False: one of them is still waiting. */
+static bool targets_write(struct recipe *recipe, struct entry *entry)
+{
+    unsigned name = entry->name;
+    bool there = true;
+    entry->name = 0; /* An item may have the name of its route. */
+    for (unsigned i = 2; i < entry->command.count; i++)
+        there = list_write(recipe, command_word(&entry->command, i), true) && there;
+    entry->name = name;
+    return there;
+}
+
+static void entry_write(struct recipe *recipe, struct entry *entry)
+{
+    const struct command *command = &entry->command;
+    if (entry->writing != UNWRITTEN || (is(command, "route,edit") && !targets_write(recipe, entry)))
+        return;
+    struct command *line = calloc(1, sizeof *line); /* the calls go as deep as the world */
+    if (!line)
+        abort();
+    entry->writing = UNDER_WAY;
+    if (is(command, "add"))
+        list_write(recipe, command_word(command, 4), false);
+    for (unsigned i = 0; i < command->count; i++) {
+        const char *word = command_word(command, i), *value = strchr(word, '=');
+        if (is(command, "cluster") && i >= 2)
+            list_write(recipe, value ? value + 1 : word, false);
+        if (entry->kind && i >= entry->pairs && value && is_naming(entry, word) &&
+            !list_write(recipe, value + 1, false))
+            fprintf(recipe->late, "set %s %s\n", command_word(command, entry->name), word);
+        else
+            word_push(line, word);
+    }
+    line_write(recipe->out, line);
+    free(line);
+    entry->writing = WRITTEN;
+}
+
+static void entries_write(struct recipe *recipe, const char *verbs_list)
+{
+    for (uint32_t i = 0; i < recipe->count; i++)
+        if (!recipe->entries[i].gone &&
+            (!verbs_list || is(&recipe->entries[i].command, verbs_list)))
+            entry_write(recipe, &recipe->entries[i]);
+}
+
+static void gone_write(const struct recipe *recipe, const char *verb)
+{
+    for (uint32_t i = 0; i < recipe->count; i++) {
+        const struct entry *entry = &recipe->entries[i];
+        if (entry->gone && entry->writing == WRITTEN && is(&entry->command, verb))
+            fprintf(recipe->out, "remove %s\n", command_word(&entry->command, entry->name));
+    }
+}
+
+static void watched_write(const struct recipe *recipe, const struct session *session)
+{
+    enum { EACH_LINE = 8 };
+    unsigned count = 0;
+    for (uint32_t i = 0; i < session_watched(session); i++) {
+        char owner[NAME_BYTES];
+        const char *metric = session_watched_name(session, i);
+        snprintf(owner, sizeof owner, "%.*s", (int)strcspn(metric, "."), metric);
+        const struct entry *entry = entry_named(recipe, owner);
+        if (entry ? entry->gone || (!entry->kind->own_metric &&
+                                    metric_find(entry->kind, metric + strlen(owner) + 1) < 0)
+                  : strcmp(owner, "world") != 0)
+            continue;
+        fprintf(recipe->out, "%s %s",
+                count == 0          ? "watch"
+                : count % EACH_LINE ? ""
+                                    : "\nwatch",
+                metric);
+        count++;
+    }
+    fputs(count ? "\n" : "", recipe->out);
+}
+
+/* A variant's change can be several commands, joined with `&&`. */
+static void chain_fold(struct recipe *recipe, const struct command *line)
+{
+    struct command part;
+    for (struct command_chain chain = {.line = line}; command_chain_next(&chain, &part);)
+        if (command_builds(&part))
+            fold(recipe, &part);
+}
+
+static void session_fold(struct recipe *recipe, struct session *session, uint32_t variant, bool own)
+{
+    const char *name = session_variant(session, variant)->name;
+    struct command command;
+    struct typed typed;
+    bool building;
+    for (uint32_t i = 0; session_file_line(session, variant, i, &command, &building); i++)
+        if (building && is(&command, "at,after,every,ramp,tell"))
+            fold(recipe, &command);
+        else
+            chain_fold(recipe, &command);
+    typed_take(&typed, session);
+    for (uint32_t i = 0; i < typed.count; i++) {
+        const struct typed_line *line = &typed.lines[i];
+        if (!line->of_guest && typed_is_for(line, name) && (own || line->repeated))
+            chain_fold(recipe, &line->command);
+    }
+    typed_release(&typed);
+}
+
+/* Frees its entries.  `session` may be NULL. */
+static char *recipe_text(struct recipe *recipe, const struct session *session)
+{
+    char *text = NULL, *late = NULL;
+    size_t bytes, late_bytes;
+    recipe->out = open_memstream(&text, &bytes);
+    recipe->late = open_memstream(&late, &late_bytes);
+    if (!recipe->out || !recipe->late)
+        abort();
+    entries_write(recipe, "seed,network");
+    entries_write(recipe, "machine");
+    entries_write(recipe, NULL);
+    fclose(recipe->late);
+    fputs(late, recipe->out);
+    gone_write(recipe, "route");
+    gone_write(recipe, "add");
+    gone_write(recipe, "machine");
+    if (session)
+        watched_write(recipe, session);
+    fclose(recipe->out);
+    free(late);
+    free(recipe->entries);
+    return text;
+}
+
+char *recipe_write(struct session *session, uint32_t variant, bool own)
+{
+    struct recipe recipe = {0};
+    session_fold(&recipe, session, variant, own);
+    return recipe_text(&recipe, session);
+}
+
+static void lines_fold(struct recipe *recipe, const char *lines)
+{
+    struct script_line line;
+    for (struct script_cursor cursor = {.rest = lines}; script_next(&cursor, &line);)
+        if (command_builds(&line.whole))
+            fold(recipe, &line.whole);
+}
+
+char *recipe_fold(const char *script, const char *more)
+{
+    struct recipe recipe = {0};
+    lines_fold(&recipe, script);
+    lines_fold(&recipe, more);
+    return recipe_text(&recipe, NULL);
+}
+
+/* --- from the start again --------------------------------------------------------------------- */
+
+bool recipe_again(struct session *session, const struct typed *typed, const char *variant)
+{
+    bool same_key = false; /* as the last line that was done again */
+    uint32_t first = 0;
+    for (uint32_t i = 0; i < typed->count; i++) {
+        const struct typed_line *line = &typed->lines[i];
+        char words[2 * COMMAND_BYTES] = "";
+        struct text text = TEXT(words);
+        struct error error;
+        bool forked = session_forked(session);
+        same_key = same_key && line->joins;
+        if (line->repeated || line->of_guest || !command_builds(&line->command) ||
+            (!forked && !typed_is_for(line, variant)))
+            continue;
+        if (forked && line->variant[0])
+            text_printf(&text, "%s: ", line->variant);
+        language_join(&text, &line->command);
+        first = same_key ? first : typed_count(session);
+        if (!session_line(session, words, &error))
+            return false;
+        typed_join(session, first);
+        same_key = true;
+    }
+    return true;
+}

@@ -1,0 +1,64 @@
+/* A balancer whose list names a server that has copies (sim/kubernetes). */
+#include "sim/balancer/instances.h"
+
+#include "sim/balancer/balancer_state.h"
+#include "sim/kubernetes/fleet.h"
+
+/* Copies come and go: a place that nothing refers to any more is given again.  0: there is none. */
+static uint32_t copy_place(struct world *world, uint32_t id, uint32_t component)
+{
+    const struct balancer *b = balancer_of(world, id);
+    uint32_t place = 0;
+    for (uint32_t i = 0; i < b->backend_count; i++)
+        if (b->backends[i].component == component)
+            return i + 1;
+    while (place < b->backend_count &&
+           (b->backends[place].component != 0 || b->backends[place].current != 0 ||
+            b->backends[place].idle != 0))
+        place++;
+    if (place == BACKENDS_MAX)
+        return 0;
+    backend_add(world, id, place, component);
+    return place + 1;
+}
+
+bool copies_are_named(const struct world *world, const char *list)
+{
+    char word[NAME_BYTES];
+    while (world->fleets.count != 0 && text_list_next(&list, word, sizeof word))
+        if (fleet_led_by(world, component_find(world, word)) != NULL)
+            return true;
+    return false;
+}
+
+/* A name stands for all its copies that are ready, each with the name's weight. */
+void copies_read(struct world *world, uint32_t id)
+{
+    struct balancer *b = balancer_of(world, id);
+    const char *list = parameter_text(world, id, BALANCER_TO);
+    const char *weights = parameter_text(world, id, BALANCER_WEIGHTS);
+    char word[NAME_BYTES], number[24];
+    bool named[BACKENDS_MAX] = {false};
+    struct error error;
+    while (text_list_next(&list, word, sizeof word)) {
+        uint64_t weight = 1;
+        uint32_t first = component_find(world, word), copy, at = 0;
+        if (text_list_next(&weights, number, sizeof number))
+            value_parse(number, UNIT_COUNT, NULL, &weight, &error);
+        while ((copy = fleet_next_listed(world, first, &at)) != 0) {
+            uint32_t place = copy_place(world, id, copy);
+            if (place == 0)
+                continue;
+            struct backend *backend = &b->backends[place - 1];
+            named[place - 1] = true;
+            backend->backup = list_has(parameter_text(world, id, BALANCER_BACKUP), word);
+            if (backend->weight != weight) {
+                backend->weight = (uint32_t)weight;
+                backend_join(b, backend);
+            }
+        }
+    }
+    for (uint32_t i = 0; i < b->backend_count; i++)
+        if (!named[i] && b->backends[i].component != 0)
+            health_drop(world, id, i);
+}

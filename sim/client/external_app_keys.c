@@ -1,0 +1,251 @@
+/* The keys that an app was told OK for, and what would become of them. */
+#include "sim/client/external_app_state.h"
+
+#include <string.h>
+
+#include "sim/ledger/ledger.h"
+#include "sim/redis/lost_writes.h"
+#include "sim/redis/store.h"
+
+#define LOOKED_AT 20000u /* writes, the newest first */
+
+/* --- its writes, kept in runs: a pipeline takes one row --- */
+
+static struct guest_run *run_at(const struct world *world, const struct guest *guest, uint32_t i)
+{
+    return vector_at_sized(&world->region, &guest->writes, i, sizeof(struct guest_run));
+}
+
+static struct guest_write write_in(const struct guest_run *run, uint32_t place)
+{
+    return (struct guest_write){run->first.write + (place - run->place), run->first.acked_ms};
+}
+
+void guest_write_add(struct world *world, struct guest *guest, uint32_t write)
+{
+    uint32_t now_ms = (uint32_t)(world->now_ns / MS_NS), runs = guest->writes.count;
+    struct guest_run *run = runs == 0 ? NULL : run_at(world, guest, runs - 1);
+    if (run == NULL || run->first.acked_ms != now_ms ||
+        write_in(run, guest->write_count).write != write) {
+        run = vector_push(&world->region, &guest->writes, sizeof *run);
+        if (run == NULL)
+            return;
+        *run = (struct guest_run){{write, now_ms}, guest->write_count};
+    }
+    guest->write_count++;
+}
+
+/* The oldest has place 0. */
+static struct guest_write write_placed(const struct world *world, const struct guest *guest,
+                                       uint32_t place)
+{
+    /* No more runs stand behind it than writes. */
+    uint32_t high = guest->writes.count, behind = guest->write_count - place;
+    uint32_t low = high > behind ? high - behind : 0;
+    while (high - low > 1) {
+        uint32_t middle = low + (high - low) / 2;
+        if (run_at(world, guest, middle)->place <= place)
+            low = middle;
+        else
+            high = middle;
+    }
+    return write_in(run_at(world, guest, low), place);
+}
+
+/* How many got their OK before this millisecond. */
+static uint32_t writes_before(const struct world *world, const struct guest *guest, uint64_t ms)
+{
+    uint32_t low = 0, high = guest->writes.count;
+    while (low < high) {
+        uint32_t middle = low + (high - low) / 2;
+        if (run_at(world, guest, middle)->first.acked_ms < ms)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return low == guest->writes.count ? guest->write_count : run_at(world, guest, low)->place;
+}
+
+/* --- their keys --- */
+
+static bool key_of_write(const struct world *world, const struct guest_write *row,
+                         struct store_kept *kept, struct guest_key *key)
+{
+    struct store_key there;
+    if (!store_key_of(world, row->write, kept, &there))
+        return false;
+    *key = (struct guest_key){.store = there.store,
+                              .key = there.key,
+                              .write = row->write,
+                              .acked_ns = row->acked_ms * MS_NS};
+    if (there.deleted)
+        key->state = there.lost ? GUEST_KEY_BACK : GUEST_KEY_UNDELETE;
+    else if (there.lost)
+        key->state = there.there ? GUEST_KEY_WAS : GUEST_KEY_GONE;
+    else if (there.on_disk)
+        key->state = GUEST_KEY_SAFE;
+    else
+        key->state = there.older_on_disk ? GUEST_KEY_OLD : GUEST_KEY_AT_RISK;
+    return true;
+}
+
+/* In the order in which they are told; NO_KEY: the key has a newer write, or none. */
+enum group { LOST, BACK, AT_RISK, SAFE, UNDELETE, NO_KEY };
+
+static uint8_t group_of(const struct guest_key *key)
+{
+    static const uint8_t groups[] = {
+        [GUEST_KEY_SAFE] = SAFE,        [GUEST_KEY_AT_RISK] = AT_RISK, [GUEST_KEY_OLD] = AT_RISK,
+        [GUEST_KEY_GONE] = LOST,        [GUEST_KEY_WAS] = LOST,        [GUEST_KEY_BACK] = BACK,
+        [GUEST_KEY_UNDELETE] = UNDELETE};
+    return groups[key->state];
+}
+
+/* --- losses that the app has written over --- */
+
+#define SEEN_SLOTS 65536u /* more than the writes that are looked at */
+
+/* One look at the writes, the newest first. */
+struct survey {
+    const struct world *world;
+    const struct guest *guest;
+    uint64_t since_ns;
+    uint32_t newest, count; /* writes that are looked at: the newest ones, and all */
+    uint32_t skipped;       /* between those and the ones from before the last fault */
+    struct store_kept kept;
+    uint32_t writes_lost;
+    bool seen_ready;
+    uint16_t seen[SEEN_SLOTS]; /* a set of key and fault: the place of its newest lost write + 1 */
+};
+
+static struct guest_write write_at(const struct survey *survey, uint32_t place)
+{
+    uint32_t back = place < survey->newest ? place : place + survey->skipped;
+    return write_placed(survey->world, survey->guest, survey->guest->write_count - 1 - back);
+}
+
+/* Of the lost writes of one key in one fault only the newest counts. */
+static bool is_newest_lost(struct survey *survey, uint32_t place, const struct ledger_life *life)
+{
+    const struct world *world = survey->world;
+    uint32_t key = journal_entry(world, life->position)->key;
+    uint32_t slot = (uint32_t)(((key ^ life->lost_at_ns) * 0x9e3779b97f4a7c15u) >> 48);
+    if (!survey->seen_ready)
+        memset(survey->seen, 0, sizeof survey->seen);
+    survey->seen_ready = true;
+    for (; survey->seen[slot] != 0; slot = (slot + 1) % SEEN_SLOTS) {
+        struct ledger_life other;
+        uint32_t newest = survey->seen[slot] - 1u;
+        if (ledger_of(world, write_at(survey, newest).write, &other) &&
+            store_write_taken(world, &other) && other.lost_at_ns == life->lost_at_ns &&
+            other.service == life->service && journal_entry(world, other.position)->key == key)
+            return newest == place;
+    }
+    survey->seen[slot] = (uint16_t)(place + 1);
+    return true;
+}
+
+/* The key as the app found it after the fault that took this write. */
+static bool key_as_found(const struct world *world, const struct guest_write *row,
+                         uint64_t fault_ns, struct guest_key *key)
+{
+    struct store_key found;
+    if (!store_key_found(world, row->write, fault_ns, &found) || !found.lost)
+        return false;
+    *key = (struct guest_key){.store = found.store,
+                              .key = found.key,
+                              .write = row->write,
+                              .acked_ns = row->acked_ms * MS_NS,
+                              .state = found.deleted ? GUEST_KEY_BACK
+                                       : found.there ? GUEST_KEY_WAS
+                                                     : GUEST_KEY_GONE,
+                              .rewritten = 1};
+    return true;
+}
+
+static uint8_t group_at(struct survey *survey, uint32_t place, struct guest_key *key)
+{
+    const struct world *world = survey->world;
+    const struct guest_write row = write_at(survey, place);
+    struct ledger_life life;
+    if (!ledger_of(world, row.write, &life) || life.position == 0)
+        return NO_KEY;
+    bool taken = store_write_taken(world, &life);
+    survey->writes_lost += taken;
+    if (taken && (life.lost_at_ns < survey->since_ns || !is_newest_lost(survey, place, &life)))
+        return NO_KEY;
+    if (!key_of_write(world, &row, &survey->kept, key) &&
+        !(taken && key_as_found(world, &row, life.lost_at_ns, key)))
+        return NO_KEY;
+    return group_of(key);
+}
+
+/* The newest writes, and those from before the last fault, however much the app wrote since. */
+static void survey_begin(struct survey *survey, const struct world *world, uint32_t guest)
+{
+    const struct guest *state = guest_of(world, guest);
+    uint64_t fault_ms = ledger_fault_ns(world, guest) / MS_NS;
+    uint32_t before = fault_ms == 0 ? 0 : writes_before(world, state, fault_ms + 1);
+    uint32_t after = state->write_count - before;
+    survey->world = world;
+    survey->guest = state;
+    survey->newest = after < LOOKED_AT ? after : LOOKED_AT;
+    survey->skipped = after - survey->newest;
+    survey->count = survey->newest + (before < LOOKED_AT ? before : LOOKED_AT);
+    survey->kept = (struct store_kept){0};
+    survey->writes_lost = 0;
+    survey->seen_ready = false;
+}
+
+struct guest_key_counts guest_keys_since(const struct world *world, uint32_t guest,
+                                         uint64_t since_ns, struct guest_key *keys, uint32_t most)
+{
+    uint32_t counts[NO_KEY + 1] = {0}, count = 0, rewritten = 0;
+    uint8_t groups[2 * LOOKED_AT];
+    struct survey survey;
+    struct guest_key key;
+    survey_begin(&survey, world, guest);
+    survey.since_ns = since_ns;
+    for (uint32_t i = 0; i < survey.count; i++) {
+        groups[i] = group_at(&survey, i, &key);
+        counts[groups[i]]++;
+        rewritten += groups[i] != NO_KEY && key.rewritten;
+    }
+    uint32_t writes_lost = survey.writes_lost;
+    for (uint32_t group = LOST; group < NO_KEY; group++)
+        for (uint32_t i = 0; i < survey.count && count < most; i++)
+            if (groups[i] == group)
+                group_at(&survey, i, &keys[count++]);
+    return (struct guest_key_counts){.all = counts[LOST] + counts[AT_RISK] + counts[SAFE],
+                                     .at_risk = counts[AT_RISK],
+                                     .lost = counts[LOST],
+                                     .back = counts[BACK],
+                                     .rewritten = rewritten,
+                                     .writes_lost = writes_lost,
+                                     .undelete = counts[UNDELETE]};
+}
+
+struct guest_key_counts guest_keys(const struct world *world, uint32_t guest,
+                                   struct guest_key *keys, uint32_t most)
+{
+    return guest_keys_since(world, guest, 0, keys, most);
+}
+
+uint32_t guest_writes(const struct world *world, uint32_t guest, uint64_t before_ns,
+                      struct guest_key *keys, uint32_t most)
+{
+    const struct guest *state = guest_of(world, guest);
+    uint64_t before_ms = before_ns / MS_NS + (before_ns % MS_NS != 0);
+    uint32_t count = 0;
+    for (uint32_t i = writes_before(world, state, before_ms); i > 0 && count < most; i--) {
+        const struct guest_write row = write_placed(world, state, i - 1);
+        struct ledger_life life;
+        if (!ledger_of(world, row.write, &life) || life.position == 0)
+            continue;
+        keys[count++] = (struct guest_key){.store = life.service,
+                                           .key = journal_entry(world, life.position)->key,
+                                           .write = row.write,
+                                           .acked_ns = row.acked_ms * MS_NS};
+    }
+    return count;
+}

@@ -1,0 +1,173 @@
+/* What an app said and heard lately, as people read it. */
+#include "sim/client/external_app_state.h"
+
+#include <string.h>
+
+#include "sim/net/redis_string.h"
+
+static struct guest_note *said_at(struct guest *guest, uint64_t place)
+{
+    return &guest->said[place % GUEST_SAID];
+}
+
+const char *guest_program(const struct world *world, uint32_t guest)
+{
+    return guest_of(world, guest)->program;
+}
+
+/* Letters that a terminal shows; others are a dot. */
+static void word_add(struct text *text, struct string word)
+{
+    char *to = text->at + text->used;
+    size_t room = text->bytes - 1 - text->used, bytes = word.bytes;
+    if (text->cut)
+        return;
+    if (bytes > room) {
+        text->cut = true;
+        for (bytes = room; bytes > 0 && ((unsigned char)word.at[bytes] & 0xC0) == 0x80;)
+            bytes--; /* never half of a UTF-8 character */
+    }
+    for (size_t i = 0; i < bytes; i++) {
+        unsigned char c = (unsigned char)word.at[i];
+        to[i] = (char)(c < ' ' || c == 127 ? '.' : c);
+    }
+    to[bytes] = '\0';
+    text->used += bytes;
+}
+
+bool guest_said(const struct world *world, uint32_t guest, uint32_t i, struct guest_said *said)
+{
+    struct guest *state = guest_of(world, guest);
+    if (i >= GUEST_SAID || i >= state->said_count)
+        return false;
+    const struct guest_note *note = said_at(state, state->said_count - 1 - i);
+    *said = (struct guest_said){
+        .asked_ns = note->asked_ns, .answered_ns = note->answered_ns, .blocks = note->blocks};
+    memcpy(said->answer, note->answer, sizeof said->answer);
+    struct text text = TEXT(said->words);
+    const char *at = note->words, *end = at + note->bytes;
+    struct string word; /* The text is full before it reaches the end of a word that was cut. */
+    for (uint32_t k = 0; k < GUEST_REQUEST_WORDS && !text.cut && string_next(&at, end, &word);
+         k++) {
+        if (k > 0 && text.used + 1 < text.bytes)
+            said->words[text.used++] = ' ';
+        word_add(&text, word);
+    }
+    return true;
+}
+
+/* CLIENT SETNAME shop; CLIENT SETINFO LIB-NAME ioredis, LIB-VER 5.6.1 */
+static void program_note(struct guest *guest, const struct string words[4], uint32_t count)
+{
+    struct text text = TEXT(guest->program);
+    if (count < 3)
+        return;
+    if (string_is(words[1], "SETNAME") ||
+        (count == 4 && string_is(words[1], "SETINFO") && string_is(words[2], "LIB-NAME"))) {
+        text_clear(&text);
+        word_add(&text, words[count - 1]);
+    } else if (count == 4 && string_is(words[1], "SETINFO") && string_is(words[2], "LIB-VER")) {
+        text.used = strlen(guest->program);
+        if (text.used == 0 || strchr(guest->program, ' ') != NULL)
+            return;
+        text_add_char(&text, ' ');
+        word_add(&text, words[3]);
+    }
+}
+
+void guest_note_said(struct world *world, uint32_t id, uint32_t number,
+                     const struct guest_request *request)
+{
+    struct guest *guest = guest_of(world, id);
+    struct guest_line *line = guest_line(world, id, number);
+    struct guest_note *said = said_at(guest, guest->said_count++);
+    uint32_t bytes = request->verb == VERB_SECRET ? string_packed_bytes(request->words[0].bytes)
+                                                  : request->packed.bytes;
+    said->asked_ns = world->now_ns;
+    said->answered_ns = 0;
+    said->place = line->asked;
+    said->line = number;
+    said->blocks = request->verb == VERB_BLOCKS;
+    said->bytes = bytes < GUEST_NOTE_BYTES ? bytes : GUEST_NOTE_BYTES;
+    said->answer[0] = '\0';
+    memcpy(said->words, request->packed.at, said->bytes);
+    line->said_count = (uint32_t)guest->said_count;
+    if (request->verb == VERB_CLIENT)
+        program_note(guest, request->words, request->count);
+}
+
+void guest_note_silent(struct world *world, uint32_t id)
+{
+    struct guest *guest = guest_of(world, id);
+    said_at(guest, guest->said_count - 1)->answered_ns = world->now_ns;
+}
+
+/* The oldest request of a connection that has no answer yet.  The search passes over what came
+ * after the connection's last request, and over its other unanswered ones. */
+static struct guest_note *said_find(struct guest *guest, const struct guest_line *line,
+                                    uint32_t number)
+{
+    uint64_t newer = (uint32_t)((uint32_t)guest->said_count - line->said_count) +
+                     (line->asked - line->answered - 1);
+    for (; newer < GUEST_SAID && newer < guest->said_count; newer++) {
+        struct guest_note *said = said_at(guest, guest->said_count - 1 - newer);
+        if (said->line == number && said->place == line->answered)
+            return said;
+    }
+    return NULL;
+}
+
+/* "+OK", ":3", "$-1", "*4": its first line, or the words of a string. */
+static void answer_words(struct text *text, const char *at, uint32_t bytes)
+{
+    const char *end = at + bytes, *line = at + 1, *c = line;
+    while (c < end && *c != '\r')
+        c++;
+    const struct string first = {line, (uint32_t)(c - line)};
+    int64_t number = 0;
+    bool counts = string_number(first, &number);
+    if (*at == '_' || (counts && number < 0 && *at != ':')) {
+        text_add(text, "(nil)");
+    } else if (*at == '$' && c + 2 + number <= end) {
+        word_add(text, (struct string){c + 2, (uint32_t)number});
+    } else if (counts && *at != ':') {
+        text_add_char(text, '[');
+        text_add_i64(text, number);
+        text_add_char(text, ']');
+    } else {
+        word_add(text, first);
+    }
+}
+
+void guest_note_answer(struct world *world, uint32_t id, uint32_t number, struct string answer)
+{
+    struct guest *guest = guest_of(world, id);
+    struct guest_note *said = said_find(guest, guest_line(world, id, number), number);
+    if (said == NULL || answer.at == NULL)
+        return;
+    said->answered_ns = world->now_ns;
+    answer_words(&TEXT(said->answer), answer.at, answer.bytes);
+}
+
+void guest_note_number(struct world *world, uint32_t id, uint32_t from, uint32_t to)
+{
+    struct guest *guest = guest_of(world, id);
+    for (uint32_t i = 0; i < GUEST_SAID; i++)
+        if (guest->said[i].line == from)
+            guest->said[i].line = to;
+}
+
+void guest_note_end(struct world *world, uint32_t id, uint32_t number, const char *words)
+{
+    struct guest *guest = guest_of(world, id);
+    for (uint64_t i = guest->said_count; i > 0 && guest->said_count - i < GUEST_SAID; i--) {
+        struct guest_note *said = said_at(guest, i - 1);
+        if (said->line != number)
+            continue;
+        said->line = 0; /* another connection may get the number */
+        if (said->answered_ns != 0)
+            continue;
+        said->answered_ns = world->now_ns;
+        text_add(&TEXT(said->answer), words);
+    }
+}

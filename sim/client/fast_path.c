@@ -1,0 +1,176 @@
+/* The short way of a client's request.  See fast_path.h. */
+#include "sim/client/fast_path.h"
+
+#include "sim/net/resp.h"
+#include "sim/client/places.h"
+#include "sim/client/pool_idle.h"
+
+/* Calls that began with the cures end with them, even when they are switched off. */
+static bool direct_is_possible(const struct world *world, uint32_t id)
+{
+    const struct client *c = client_of(world, id);
+    bool one_target = c->people.count == 0 && !c->by_slots && !c->nowhere;
+    bool asks = !c->is_crowd && !c->publishes && !c->produces && !c->queries;
+    return one_target && asks && !c->pools.cures.on && c->pools.cures.calls.count == 0 &&
+           parameter_get(world, id, CLIENT_KEEPALIVE) != 0 &&
+           parameter_get(world, id, CLIENT_PIPELINE) == 1 &&
+           parameter_get(world, id, CLIENT_WAIT) == 0 && !pool_limits_idle_time(world, id);
+}
+
+void asking_read(struct world *world, uint32_t id)
+{
+    static const uint16_t types[] = {[CLIENT_SET] = RESP_SET,
+                                     [CLIENT_GET] = RESP_GET,
+                                     [CLIENT_INCR] = RESP_INCR,
+                                     [CLIENT_DEL] = RESP_DEL,
+                                     [CLIENT_OP_HTTP] = HTTP_REQUEST};
+    uint64_t op = parameter_get(world, id, CLIENT_OP);
+    uint32_t bytes = (uint32_t)parameter_get(world, id, CLIENT_VALUE);
+    const struct operation *brought = client_operation(op);
+    struct asking asking = {.direct = direct_is_possible(world, id)};
+    if (brought) {
+        asking.type = brought->message;
+        asking.value_bytes = brought->bytes != 0 ? brought->bytes : bytes;
+        asking.writes = brought->writes;
+    } else if (op <= CLIENT_OP_HTTP) {
+        asking.type = types[op];
+        asking.value_bytes = op == CLIENT_SET ? bytes : 0;
+        const bool writes = op != CLIENT_GET && op != CLIENT_OP_HTTP;
+        asking.is_disposable = writes && parameter_get(world, id, CLIENT_DISPOSABLE) != 0;
+        asking.writes = writes && !asking.is_disposable;
+        asking.key_offset = (uint32_t)parameter_get(world, id, CLIENT_KEY_OFFSET);
+    }
+    client_of(world, id)->asking = asking;
+    workload_configure(world, id);
+}
+
+static inline bool place_carries(const struct place *p, uint32_t requests)
+{
+    return p->state == PLACE_OPEN && p->outstanding == requests &&
+           !http_has_streams((enum http_version)p->http);
+}
+
+/* --- asking ----------------------------------------------------------------------------------- */
+
+/* The answer to its last request has acknowledged all; but TLS has messages of its own. */
+static inline bool place_is_drained(const struct world *world, uint32_t id, const struct place *p)
+{
+    return ((p->flags & PLACE_SPOKEN) != 0 && p->tls == TLS_NO) ||
+           tcp_unacked(world, p->on.socket, id) == 0;
+}
+
+/* The request that has waited longest takes the first roomy place. */
+static void ask(struct world *world, uint32_t id, struct client *c, struct place *p)
+{
+    uint32_t place = c->first.roomy.first, request = c->first.waiting.first;
+    struct request *r = request_at(world, request);
+    row_queue_pop(request_queue_links(world), &c->first.waiting);
+    c->first.waiting_count--;
+    r->state = REQUEST_ASKED;
+    r->place = place;
+    row_list_take_out(place_links(world, c), &c->first.roomy, place);
+    p->asked = (struct row_list){request, request};
+    p->outstanding = 1;
+    p->roomy = 0;
+    p->flags &= (uint16_t)~PLACE_CUT;
+    if (!speak_ask_one(world, id, p, request))
+        pool_close(world, id, place, REQUEST_BROKEN);
+}
+
+/* True: nothing waits any more, and the next roomy place is fit for a request. */
+static inline bool hand_out(struct world *world, uint32_t id, struct client *c)
+{
+    while (c->first.roomy.first != 0) {
+        struct place *p = place_at(world, c, c->first.roomy.first);
+        if (!place_carries(p, 0))
+            return false;
+        if (c->first.waiting.first == 0)
+            return true;
+        if (quic_is(p->on.socket) || !place_is_drained(world, id, p))
+            return false;
+        ask(world, id, c, p);
+    }
+    return c->first.waiting.first == 0;
+}
+
+static inline bool timer_is_early_enough(const struct world *world, uint32_t id,
+                                         const struct client *c)
+{
+    if (c->connecting.first != 0)
+        return false;
+    return c->open.first == 0 ||
+           (c->timer != 0 && c->timer_ns <= request_at(world, c->open.first)->attempt_ns +
+                                                parameter_get(world, id, CLIENT_TIMEOUT));
+}
+
+void direct_settle(struct world *world, uint32_t id)
+{
+    struct client *c = client_of(world, id);
+    if (c->state != CLIENT_RUNNING)
+        return;
+    if (!hand_out(world, id, c))
+        pool_settle(world, id);
+    else if (!timer_is_early_enough(world, id, c))
+        request_arm(world, id);
+}
+
+/* --- answers ---------------------------------------------------------------------------------- */
+
+/* A whole answer that says OK, and nothing about the connection or the visitor. */
+static inline bool is_plain_ok(const struct place *p, const struct message *answer)
+{
+    if (answer->type != HTTP_RESPONSE)
+        return answer->type == RESP_OK || answer->type == RESP_NIL || answer->type == RESP_COUNT;
+    unsigned flags = answer->flags & (HTTP_FLAG_LAST | HTTP_FLAG_CLOSE | HTTP_FLAG_SESSION);
+    return flags == HTTP_FLAG_LAST && answer->http.status < 400 &&
+           (http_cookie(answer) == 0 || http_cookie(answer) == p->browser.cookie);
+}
+
+static inline bool place_stays(const struct world *world, uint32_t id, const struct client *c,
+                               const struct place *p)
+{
+    return place_carries(p, 1) && !p->roomy && request_at(world, p->asked.first)->wait == 0 &&
+           c->first.place_count <= (uint32_t)parameter_get(world, id, CLIENT_CONNECTIONS);
+}
+
+static inline void answered(struct world *world, uint32_t id, struct client *c, uint32_t place,
+                            const struct message *answer)
+{
+    struct place *p = place_at(world, c, place);
+    uint32_t request = p->asked.first, users = p->answered;
+    p->asked = (struct row_list){0, 0};
+    p->outstanding = p->answered = 0;
+    p->since_ns = world->now_ns;
+    p->roomy = 1;
+    if (client_thinks(world, id))
+        row_list_put_last(place_links(world, c), &c->first.roomy, place);
+    else
+        row_list_put_first(place_links(world, c), &c->first.roomy, place);
+    uint64_t told = answer->type == HTTP_RESPONSE ? answer->http.wrote : answer->reply.position;
+    users += request_ack(world, id, request, p->on.to, told);
+    if (users != 0)
+        arrival_users_done(world, id, users);
+}
+
+bool direct_readable(struct world *world, uint32_t id, uint32_t socket)
+{
+    struct client *c = client_of(world, id);
+    uint32_t place = quic_is(socket) ? 0 : (uint32_t)tcp_cookie(world, socket, id);
+    if (place == 0 || place > c->place_limit || place_at(world, c, place)->on.asks != 0) {
+        pool_socket(world, id, socket, SOCKET_READABLE);
+        return false;
+    }
+    bool plain = true;
+    struct message message;
+    while (place_at(world, c, place)->on.socket == socket &&
+           tcp_receive(world, socket, id, &message)) {
+        const struct place *p = place_at(world, c, place);
+        plain = plain && is_plain_ok(p, &message) && place_stays(world, id, c, p);
+        if (plain)
+            answered(world, id, c, place, &message);
+        else
+            pool_heard(world, id, place, &message);
+    }
+    /* An answer makes no deadline earlier. */
+    return plain && c->first.waiting.first == 0 && c->first.roomy.first == place;
+}

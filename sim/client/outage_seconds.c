@@ -1,0 +1,180 @@
+/* Dark seconds: counted when something happens, so that no event is needed for them. */
+#include "sim/client/outage_seconds.h"
+
+#include "sim/client/client.h"
+#include "sim/client/downtime.h"
+
+static bool second_is_dark(const struct due_second *second)
+{
+    return 2 * second->acked < second->due;
+}
+
+static void second_passes(struct dark *dark)
+{
+    if (dark->now.due == 0 && dark->now.acked == 0)
+        dark->now.due = dark->waiting;
+    dark->now.due += dark->staying;
+    dark->now.acked += dark->stand;
+    dark->was = second_is_dark(&dark->before);
+    dark->seconds += dark->was;
+    dark->before = dark->now;
+    dark->now = (struct due_second){0, 0, 0};
+    dark->second++;
+}
+
+/* After a second in which nothing happened each is like it. */
+COLD static void seconds_pass(struct dark *dark, uint64_t second)
+{
+    for (unsigned i = 0; i < 2 && dark->second < second; i++)
+        second_passes(dark);
+    if (dark->second < second) {
+        dark->was = second_is_dark(&dark->before);
+        dark->seconds += dark->was ? second - dark->second : 0;
+    }
+    dark->second = second;
+}
+
+static inline void dark_reach(struct dark *dark, uint64_t second)
+{
+    if (dark->second != second)
+        seconds_pass(dark, second);
+}
+
+struct dark *dark_of_all(const struct world *world)
+{
+    return component_state(world, world->self);
+}
+
+static inline void due(struct dark *dark, uint64_t second)
+{
+    dark_reach(dark, second);
+    dark->now.due++;
+    dark->now.open++;
+}
+
+static inline void ended(struct dark *dark, uint64_t second, uint64_t due_second, bool acked)
+{
+    dark_reach(dark, second);
+    struct due_second *of = due_second == second       ? &dark->now
+                            : due_second + 1 == second ? &dark->before
+                                                       : NULL;
+    if (of != NULL && of->open != 0)
+        of->open--;
+    if (acked)
+        (of != NULL ? of : &dark->now)->acked++;
+}
+
+/* dark_follow, when a request has begun or ended and both are at the present second. */
+static inline void follow_users(struct world *world, uint32_t client, struct client *c)
+{
+    bool closed = client_closed_loop(world, client);
+    if (!closed && c->dark.waiting == 0)
+        return;
+    if (c->is_crowd) {
+        dark_follow(world, client);
+        return;
+    }
+    uint64_t waiting = closed && c->state == CLIENT_RUNNING ? c->in_flight : 0;
+    dark_of_all(world)->waiting += waiting - c->dark.waiting;
+    c->dark.waiting = waiting;
+}
+
+void dark_due(struct world *world, uint32_t client)
+{
+    struct client *c = client_of(world, client);
+    uint64_t second = world->now_ns / SECOND_NS;
+    due(&c->dark, second);
+    due(dark_of_all(world), second);
+    downtime_record_request(world, client);
+    if (client_closed_loop(world, client))
+        follow_users(world, client, c);
+}
+
+COLD static void ended_anyhow(struct world *world, uint32_t client, uint64_t due_ns, bool acked)
+{
+    struct client *c = client_of(world, client);
+    uint64_t second = world->now_ns / SECOND_NS;
+    ended(&c->dark, second, due_ns / SECOND_NS, acked);
+    ended(dark_of_all(world), second, due_ns / SECOND_NS, acked);
+    follow_users(world, client, c);
+}
+
+/* Most are acked in the second in which they were due. */
+void dark_ended(struct world *world, uint32_t client, uint64_t due_ns, bool acked)
+{
+    struct client *c = client_of(world, client);
+    struct dark *all = dark_of_all(world);
+    uint64_t begin_ns = c->dark.second * SECOND_NS;
+    if (acked)
+        downtime_record_success(world, due_ns);
+    else
+        downtime_record_failure(world, due_ns);
+    if (!acked || due_ns < begin_ns || world->now_ns - begin_ns >= SECOND_NS ||
+        all->second != c->dark.second) {
+        ended_anyhow(world, client, due_ns, acked);
+        return;
+    }
+    c->dark.now.open -= c->dark.now.open != 0;
+    c->dark.now.acked++;
+    all->now.open -= all->now.open != 0;
+    all->now.acked++;
+    follow_users(world, client, c);
+}
+
+COLD void dark_follow(struct world *world, uint32_t client)
+{
+    struct client *c = client_of(world, client);
+    struct dark *dark = &c->dark, *all = dark_of_all(world);
+    bool runs = c->state == CLIENT_RUNNING;
+    bool polls = c->crowd.is_location && c->crowd.mode == CLIENT_POLLS;
+    uint64_t waiting = runs && !c->is_crowd && client_closed_loop(world, client) ? c->in_flight : 0;
+    uint64_t staying = runs && c->is_crowd && !polls ? c->crowd.begun : 0;
+    uint64_t stand = c->connected < staying ? c->connected : staying;
+    dark_reach(dark, world->now_ns / SECOND_NS);
+    dark_reach(all, dark->second);
+    all->waiting += waiting - dark->waiting;
+    all->staying += staying - dark->staying;
+    all->stand += stand - dark->stand;
+    dark->waiting = waiting;
+    dark->staying = staying;
+    dark->stand = stand;
+    downtime_record_connections(world, all->staying, all->stand);
+    if (!runs)
+        downtime_record_stopped_client(world, client);
+}
+
+uint64_t dark_ns(const struct world *world, const struct dark *dark)
+{
+    struct dark now = *dark;
+    dark_reach(&now, world->now_ns / SECOND_NS);
+    /* Enough of the last second's requests have failed: whatever becomes of the others. */
+    const struct due_second best = {now.before.due, now.before.acked + now.before.open, 0};
+    return (now.seconds + second_is_dark(&best)) * SECOND_NS;
+}
+
+uint64_t dark_live_ns(const struct world *world)
+{
+    struct dark now = *dark_of_all(world), next;
+    uint64_t judged_ns = dark_ns(world, &now);
+    dark_reach(&now, world->now_ns / SECOND_NS);
+    next = now;
+    second_passes(&next);
+    /* Responses that are merely slow keep arriving, and may still rescue the previous second. */
+    bool continues =
+        second_is_dark(&now.before) && (next.before.due == 0 || second_is_dark(&next.before));
+    return continues
+               ? (now.seconds + 1) * SECOND_NS + (next.before.due ? world->now_ns % SECOND_NS : 0)
+               : judged_ns;
+}
+
+bool dark_now(const struct world *world, uint32_t client)
+{
+    const struct client *c = client_of(world, client);
+    struct dark now = c->dark;
+    dark_reach(&now, world->now_ns / SECOND_NS);
+    if (now.staying)
+        return now.was && now.stand == 0;
+    uint64_t due = now.before.due + now.now.due, open = now.before.open + now.now.open;
+    bool failed = due > open + now.before.acked + now.now.acked;
+    return recent_count(world, &c->recent) == 0 && (failed || now.was);
+}

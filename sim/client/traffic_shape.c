@@ -1,0 +1,289 @@
+/* Spikes, days and rushes of clients. */
+#include "sim/client/traffic_shape.h"
+
+#include <string.h>
+
+#include "sim/client/client.h"
+#include "sim/engine/minmax.h"
+
+__extension__ typedef unsigned __int128 u128;
+
+#define RISE_STEPS 100
+#define DAY_STEPS  1440                   /* one a minute of its clock */
+#define FALL_NS    (7 * 3600 * SECOND_NS) /* from the evening's peak to the night's low */
+#define WHOLE      (1ull << 20)
+
+struct shape {
+    uint32_t client; /* 0: the row is free */
+    uint32_t parameter;
+    uint64_t usual;   /* its value without a shape, ... */
+    uint64_t written; /* ... and what the file had: it may say `auto` */
+    event_id step;
+    struct spike spike;
+    uint64_t spike_ns, from; /* when it began, 0 or the factor that held then */
+    struct day day;
+    uint64_t day_ns;
+};
+
+static struct shape *shape_of(const struct world *world, uint32_t id)
+{
+    for (uint32_t i = 0; i < world->shapes.count; i++) {
+        struct shape *shape = vector_at(&world->region, &world->shapes, i);
+        if (shape->client == id)
+            return shape;
+    }
+    return NULL;
+}
+
+static uint64_t *file_of(const struct world *world, uint32_t id)
+{
+    return arena_at(&world->region, component_at(world, id)->file);
+}
+
+static uint64_t between(uint64_t from, uint64_t to, uint64_t part, uint64_t all)
+{
+    return (uint64_t)(((u128)from * (all - part) + (u128)to * part) / all);
+}
+
+/* From 0 to WHOLE, level at both ends: 3x^2 - 2x^3. */
+static uint64_t eased(uint64_t part, uint64_t all)
+{
+    uint64_t x = between(0, WHOLE, part, all);
+    return x * x * (3 * WHOLE - 2 * x) / (WHOLE * WHOLE);
+}
+
+static uint64_t day_rate(const struct day *day, uint64_t passed_ns)
+{
+    uint64_t clock_ns = between(0, SHAPE_DAY_NS, passed_ns % day->over_ns, day->over_ns);
+    uint64_t late_ns = (clock_ns + SHAPE_DAY_NS - day->peak_ns) % SHAPE_DAY_NS;
+    if (late_ns < FALL_NS)
+        return between(day->high, day->low, eased(late_ns, FALL_NS), WHOLE);
+    return between(day->low, day->high, eased(late_ns - FALL_NS, SHAPE_DAY_NS - FALL_NS), WHOLE);
+}
+
+static uint64_t step_of(uint64_t all_ns, uint64_t steps)
+{
+    return all_ns / steps > MS_NS ? all_ns / steps : MS_NS;
+}
+
+/* The factor after so long, and for how long it holds.  A step has the factor of its middle. */
+static uint64_t spike_factor(const struct shape *shape, uint64_t passed_ns, uint64_t *holds_ns)
+{
+    const struct spike *spike = &shape->spike;
+    uint64_t from = shape->from, to = spike->factor, top_ns = spike->rise_ns + spike->for_ns;
+    *holds_ns = TIME_NEVER;
+    if (shape->from == 0)
+        return FACTOR_ONE;
+    if (passed_ns >= spike->rise_ns) {
+        if (spike->for_ns == 0)
+            return to;
+        if (passed_ns < top_ns) {
+            *holds_ns = top_ns - passed_ns;
+            return to;
+        }
+        passed_ns -= top_ns;
+        from = to;
+        to = FACTOR_ONE;
+        if (passed_ns >= spike->rise_ns)
+            return to;
+    }
+    *holds_ns = min_u64(step_of(spike->rise_ns, RISE_STEPS), spike->rise_ns - passed_ns);
+    return between(from, to, passed_ns + *holds_ns / 2, spike->rise_ns);
+}
+
+static void put(struct world *world, uint32_t id, unsigned parameter, uint64_t value,
+                uint64_t written)
+{
+    file_of(world, id)[parameter] = written;
+    if (!component_at(world, id)->up || parameter_get(world, id, parameter) == value)
+        return;
+    parameter_put(world, id, parameter, value);
+    client_kind.changed(world, id, parameter);
+    client_kind.settled(world, id);
+}
+
+/* Gives the client what holds now, and waits for the next step. */
+static void follow(struct world *world, struct shape *shape)
+{
+    const struct parameter *row = &client_parameters[shape->parameter];
+    struct payload payload = {.u32 = {shape->client}};
+    uint64_t holds_ns, value = shape->usual;
+    uint64_t factor = spike_factor(shape, world->now_ns - shape->spike_ns, &holds_ns);
+    world_cancel_timer(world, &shape->step);
+    if (shape->from == 0 && shape->day.over_ns == 0) {
+        put(world, shape->client, shape->parameter, shape->usual, shape->written);
+        shape->client = 0;
+        return;
+    }
+    if (shape->day.over_ns != 0) {
+        value = day_rate(&shape->day, world->now_ns - shape->day_ns);
+        holds_ns = min_u64(holds_ns, step_of(shape->day.over_ns, DAY_STEPS));
+    }
+    if (value != CLIENT_RATE_MAX) {
+        u128 times = ((u128)value * factor + FACTOR_ONE / 2) / FACTOR_ONE;
+        value = times > row->maximum ? row->maximum : (uint64_t)times;
+        value = value == 0 && shape->parameter == CLIENT_CONNECTIONS ? 1 : value;
+    }
+    put(world, shape->client, shape->parameter, value, value);
+    if (holds_ns != TIME_NEVER)
+        shape->step = world_after(world, holds_ns, world->self, SHAPE_EVENT_STEP, &payload);
+}
+
+static uint64_t value_now(const struct world *world, uint32_t id, unsigned parameter)
+{
+    uint64_t written = file_of(world, id)[parameter];
+    bool is_auto = parameter == CLIENT_CONNECTIONS && written == CLIENT_CONNECTIONS_AUTO;
+    return is_auto ? parameter_get(world, id, parameter) : written;
+}
+
+/* The client's row; one that moved another parameter gives that back first. */
+static struct shape *shape_need(struct world *world, uint32_t id, unsigned parameter)
+{
+    struct shape *shape = shape_of(world, id);
+    if (shape != NULL && shape->parameter == parameter)
+        return shape;
+    if (shape != NULL) {
+        shape->from = shape->day.over_ns = 0;
+        follow(world, shape);
+    }
+    shape = shape_of(world, 0);
+    if (shape == NULL)
+        shape = vector_push(&world->region, &world->shapes, sizeof *shape);
+    if (shape != NULL)
+        *shape = (struct shape){.client = id,
+                                .parameter = parameter,
+                                .usual = value_now(world, id, parameter),
+                                .written = file_of(world, id)[parameter]};
+    return shape;
+}
+
+unsigned shape_spiked(const struct world *world, uint32_t id, uint64_t *usual)
+{
+    const struct shape *shape = shape_of(world, id);
+    const uint64_t *file = file_of(world, id);
+    unsigned parameter = file[CLIENT_RATE] == CLIENT_RATE_MAX ? CLIENT_CONNECTIONS : CLIENT_RATE;
+    bool sends = file[CLIENT_SEND] != 0 || (shape != NULL && shape->parameter == CLIENT_SEND);
+    if (file[CLIENT_OP] == CLIENT_OP_WS || file[CLIENT_OP] == CLIENT_OP_LOCATION)
+        parameter = file[CLIENT_OP] == CLIENT_OP_WS && sends ? CLIENT_SEND : CLIENT_CONNECTIONS;
+    *usual = value_now(world, id, parameter);
+    if (shape != NULL && shape->parameter == parameter)
+        *usual = shape->day.over_ns != 0 ? shape->day.high : shape->usual;
+    return parameter;
+}
+
+bool shape_spike(struct world *world, uint32_t id, const struct spike *spike)
+{
+    uint64_t ignored;
+    struct shape *shape = shape_need(world, id, shape_spiked(world, id, &ignored));
+    if (shape == NULL)
+        return false;
+    uint64_t now = spike_factor(shape, world->now_ns - shape->spike_ns, &ignored);
+    shape->from = now != 0 ? now : 1;
+    shape->spike = *spike;
+    shape->spike_ns = world->now_ns;
+    if (spike->factor != FACTOR_ONE)
+        trace(world, id, TRACE_SPIKE, spike->factor, spike->for_ns);
+    follow(world, shape);
+    return true;
+}
+
+void shape_spike_end(struct world *world, uint32_t id)
+{
+    struct shape *shape = shape_of(world, id);
+    if (shape == NULL || shape->from == 0)
+        return;
+    shape->from = 0;
+    trace(world, id, TRACE_SPIKE_OVER, 0, 0);
+    follow(world, shape);
+}
+
+bool shape_day(struct world *world, uint32_t id, unsigned parameter, const struct day *day)
+{
+    struct shape *shape = shape_need(world, id, parameter);
+    if (shape == NULL)
+        return false;
+    shape->day = *day;
+    shape->day_ns = world->now_ns;
+    follow(world, shape);
+    return true;
+}
+
+void shape_was_set(struct world *world, uint32_t id, const bool *given)
+{
+    struct shape *shape = shape_of(world, id);
+    if (shape == NULL || !given[shape->parameter])
+        return;
+    shape->usual = value_now(world, id, shape->parameter);
+    shape->written = file_of(world, id)[shape->parameter];
+    shape->day.over_ns = 0;
+    follow(world, shape);
+}
+
+void shape_add_users(struct world *world, uint32_t id, uint32_t count)
+{
+    struct shape *shape = shape_of(world, id);
+    bool is_spiked = shape != NULL && shape->parameter == CLIENT_CONNECTIONS;
+    uint64_t users = is_spiked ? shape->usual : value_now(world, id, CLIENT_CONNECTIONS);
+    users = min_u64(users + count, client_parameters[CLIENT_CONNECTIONS].maximum);
+    if (is_spiked) {
+        shape->usual = shape->written = users;
+        follow(world, shape);
+    } else {
+        put(world, id, CLIENT_CONNECTIONS, users, users);
+    }
+}
+
+/* What an event of a rush carries. */
+struct rush {
+    uint32_t client, life; /* with this life of the process it ends */
+    uint32_t done, count;
+    uint64_t start_ns, within_ns;
+};
+_Static_assert(sizeof(struct rush) == sizeof(struct payload), "a rush is what its event carries");
+
+static void rush_on(struct world *world, const struct rush *rush)
+{
+    struct payload payload;
+    memcpy(&payload, rush, sizeof payload);
+    if (rush->done < rush->count)
+        world_at(world, rush->start_ns + between(0, rush->within_ns, rush->done, rush->count),
+                 world->self, SHAPE_EVENT_RUSH, &payload);
+}
+
+void shape_rush(struct world *world, uint32_t id, uint32_t count, uint64_t within_ns)
+{
+    const struct rush rush = {id,       component_at(world, id)->life, 0, count, world->now_ns,
+                              within_ns};
+    trace(world, id, TRACE_RUSH, count, within_ns);
+    rush_on(world, &rush);
+}
+
+/* While the process is paused nothing is due. */
+static void rush_due(struct world *world, const struct event *event)
+{
+    struct rush rush;
+    memcpy(&rush, &event->payload, sizeof rush);
+    const struct component *client = component_at(world, rush.client);
+    if (!client->up || client->life != rush.life || client_of(world, rush.client)->is_crowd)
+        return;
+    if (!client->paused) {
+        request_due(world, rush.client, false);
+        pool_settle(world, rush.client);
+    }
+    rush.done++;
+    rush_on(world, &rush);
+}
+
+void shape_event(struct world *world, const struct event *event)
+{
+    if (event_what(event) == SHAPE_EVENT_RUSH) {
+        rush_due(world, event);
+        return;
+    }
+    struct shape *shape = shape_of(world, event->payload.u32[0]);
+    shape->step = 0;
+    if (component_at(world, shape->client)->kind == KIND_CLIENT)
+        follow(world, shape);
+    else
+        shape->client = 0; /* it was removed */
+}

@@ -1,0 +1,112 @@
+/* What one phone and one room of a crowd have got. */
+#include "sim/client/user_view.h"
+
+#include <string.h>
+
+#include "sim/server/server.h"
+#include "sim/client/crowd.h"
+#include "sim/client/room_view.h"
+
+/* --- the phone ------------------------------------------------------------------------------ */
+
+static uint64_t move_number(const struct view *view, uint64_t move_ns, uint64_t every_ns)
+{
+    return position_moves(move_ns, view->at_ns - 1, every_ns);
+}
+
+static void phone_take(const struct world *world, const struct client *c, struct phone_sight *phone)
+{
+    phone->polls = c->crowd.mode == CLIENT_POLLS;
+    phone->told = c->crowd.mode == CLIENT_IS_TOLD;
+    if (c->crowd.views == 0 || c->crowd.begun == 0)
+        return;
+    const struct view *view = view_at(world, c, 1);
+    const struct member *m = member_at(world, c, 1);
+    uint64_t every_ns = c->crowd.update_ns, now_ns = world->now_ns;
+    bool polls = m->state == MEMBER_OPEN || m->state == MEMBER_RESTING;
+    phone->connected = m->state == MEMBER_OPEN;
+    phone->waits = m->asked || m->state == MEMBER_CONNECTING;
+    phone->asks_in_ns = polls && m->event != 0 ? m->due_ns - now_ns : 0;
+    if (view->at_ns == 0)
+        return;
+    phone->moves = move_number(view, now_ns, every_ns);
+    phone->answered = view->first_ns != 0;
+    if (!phone->answered)
+        return;
+    phone->first = move_number(view, view->first_ns - 1, every_ns);
+    phone->shows = move_number(view, view->seen_ns, every_ns);
+    phone->shown = c->crowd.followed.shown;
+    phone->late_ns = c->crowd.followed.late_ns;
+    if (phone->moves > phone->shows)
+        phone->behind_ns = now_ns - ((view->at_ns - 1) % every_ns + phone->shows * every_ns);
+}
+
+/* --- the room ------------------------------------------------------------------------------- */
+
+/* Kernels and servers are searched for it.  On a bus it may be while the bus has any at all. */
+static void room_waits(const struct world *world, uint32_t id, struct room_sight *room)
+{
+    const struct followed *said = &client_of(world, id)->crowd.followed;
+    bool waits[SIGHT_SEATS] = {false}, lacks = false;
+    for (uint32_t i = 0; i < room->seats; i++)
+        lacks = lacks || room->has[i] != SEAT_GOT;
+    if (!lacks)
+        return;
+    if (seat_room(world, id, 1).count <= SIGHT_SEATS)
+        heard_waits(world, id, said->number, seat_room(world, id, 1), waits);
+    bool posted = said->to_bus && deliveries_of(world, id).posted != 0;
+    for (uint32_t i = 0; i < room->seats; i++) {
+        uint32_t server = room->servers[i];
+        bool hears = posted && server != 0 && server_bus_now(world, server) == BUS_HEARS;
+        if (room->has[i] != SEAT_GOT && (waits[i] || hears))
+            room->has[i] = SEAT_WAITS;
+    }
+}
+
+static void room_take(const struct world *world, uint32_t id, struct room_sight *room)
+{
+    const struct followed *said = &client_of(world, id)->crowd.followed;
+    uint32_t size = seat_room(world, id, 1).count;
+    room->seats = size < SIGHT_SEATS ? size : SIGHT_SEATS;
+    room->rooms = (seats_all(world, id) + size - 1) / size;
+    room->said_ns = said->said_ns;
+    room->sender = said->sender;
+    for (uint32_t i = 0; i < room->seats; i++) {
+        room->servers[i] = seat_is_open(world, id, i + 1) ? heard_server(world, id, i + 1) : 0;
+        seat_socket(world, id, i + 1, &room->clients[i]);
+        room->has[i] = (said->got >> i & 1) != 0 ? SEAT_GOT : SEAT_NOTHING;
+    }
+    if (said->said_ns != 0)
+        room_waits(world, id, room);
+}
+
+void sight_said(struct world *world, uint32_t host, uint32_t seat, uint64_t number)
+{
+    struct followed *said = &client_of(world, host)->crowd.followed;
+    if (said->said_ns != 0 && world->now_ns - said->said_ns < FOLLOWED_NS)
+        return;
+    uint32_t server = heard_server(world, host, seat);
+    said->number = number;
+    said->said_ns = world->now_ns;
+    said->got = 0;
+    said->sender = seat - 1;
+    said->to_bus = server != 0 && server_bus_now(world, server) == BUS_HEARS;
+}
+
+void sight_take(const struct world *world, struct crowd_sight *sight)
+{
+    memset(sight, 0, sizeof *sight);
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;) {
+        const struct client *c = client_of(world, id);
+        if (!c->is_crowd || seat_host(world, id) != id)
+            continue;
+        sight->client = id;
+        sight->came = c->crowd.begun;
+        sight->location = c->crowd.is_location;
+        if (sight->location)
+            phone_take(world, c, &sight->phone);
+        else
+            room_take(world, id, &sight->room);
+        return;
+    }
+}

@@ -1,0 +1,136 @@
+/* The persons of a client with people=: their addresses, and whose turn it is.  See users.h. */
+#include "sim/client/users.h"
+
+#include "sim/net/address.h"
+
+#define BLOCK_BITS 20u   /* of the addresses of one client: people= is at most a million */
+#define BLOCKS     1980u /* up to 224.0.0.0, where the addresses of hosts end */
+
+uint32_t people_count(const struct world *world, uint32_t id)
+{
+    uint64_t op = parameter_get(world, id, CLIENT_OP);
+    bool knows = op == CLIENT_OP_HTTP || op == CLIENT_OP_WS || op == CLIENT_OP_LOCATION;
+    return knows ? (uint32_t)parameter_get(world, id, CLIENT_PEOPLE) : 0;
+}
+
+static uint32_t block_free(const struct world *world)
+{
+    uint32_t last = 0;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;)
+        if (client_of(world, id)->people.block > last)
+            last = client_of(world, id)->people.block;
+    return last + 1;
+}
+
+uint32_t people_address(struct world *world, uint32_t id, uint32_t number)
+{
+    struct people *people = &client_of(world, id)->people;
+    uint32_t count = people_count(world, id);
+    if (count == 0)
+        return 0;
+    if (people->block == 0)
+        people->block = block_free(world);
+    return ADDRESS_OF_PERSONS + ((people->block - 1) % BLOCKS << BLOCK_BITS) +
+           (number - 1) % count + 1;
+}
+
+/* --- turns ------------------------------------------------------------------------------------ */
+
+static struct row_links resting_links(const struct world *world, const struct client *c)
+{
+    return ROW_LINKS(struct person, next_resting, person_at(world, c, 1));
+}
+
+static struct row_links stirred_links(const struct world *world, const struct client *c)
+{
+    return ROW_LINKS(struct person, next_stirred, person_at(world, c, 1));
+}
+
+static uint32_t person_new(struct world *world, struct client *c)
+{
+    if (vector_push(&world->region, &c->nodes, sizeof(struct target)) == NULL ||
+        vector_push(&world->region, &c->people.persons, sizeof(struct person)) == NULL)
+        return 0;
+    return c->people.persons.count;
+}
+
+/* Who has not asked yet comes first.  When all wait for an answer, they ask once more in turn. */
+static uint32_t person_next(struct world *world, struct client *c, uint32_t count)
+{
+    if (c->people.persons.count < count)
+        return person_new(world, c);
+    uint32_t person = row_queue_pop(resting_links(world, c), &c->people.resting);
+    if (person != 0)
+        return person;
+    c->people.turn = c->people.turn % count + 1;
+    return c->people.turn;
+}
+
+uint32_t people_take(struct world *world, uint32_t id)
+{
+    struct client *c = client_of(world, id);
+    uint32_t person = person_next(world, c, c->people.count);
+    if (person != 0)
+        person_at(world, c, person)->requests++;
+    return person;
+}
+
+void people_rest(struct world *world, uint32_t id, uint32_t person)
+{
+    struct client *c = client_of(world, id);
+    if (--person_at(world, c, person)->requests == 0 && person <= c->people.count)
+        row_queue_push(resting_links(world, c), &c->people.resting, person);
+}
+
+void people_changed(struct world *world, uint32_t id)
+{
+    struct client *c = client_of(world, id);
+    struct row_list before = c->people.resting;
+    const uint32_t were = c->people.count, count = people_count(world, id);
+    if (were == 0)
+        return;
+    c->people.count = count;
+    c->people.resting = (struct row_list){0, 0};
+    for (uint32_t back = were + 1; back <= count && back <= c->people.persons.count; back++)
+        if (person_at(world, c, back)->requests == 0)
+            row_queue_push(resting_links(world, c), &c->people.resting, back);
+    while (before.first != 0) {
+        uint32_t person = row_queue_pop(resting_links(world, c), &before);
+        if (person <= count)
+            row_queue_push(resting_links(world, c), &c->people.resting, person);
+    }
+}
+
+/* --- connections ------------------------------------------------------------------------------ */
+
+void people_stir(struct world *world, struct client *c, uint32_t person)
+{
+    if (c->people.count == 0 || person == 0 || person_at(world, c, person)->stirred != 0)
+        return;
+    person_at(world, c, person)->stirred = 1;
+    row_queue_push(stirred_links(world, c), &c->people.stirred, person);
+}
+
+uint32_t people_next_stirred(struct world *world, struct client *c)
+{
+    if (c->people.stirred.first == 0)
+        return 0;
+    uint32_t person = row_queue_pop(stirred_links(world, c), &c->people.stirred);
+    person_at(world, c, person)->stirred = 0;
+    return person;
+}
+
+bool people_have_too_many(const struct world *world, uint32_t id, uint32_t person)
+{
+    const struct client *c = client_of(world, id);
+    return target_at(world, c, person)->waiting_count == 0 &&
+           (person > c->people.count ||
+            (c->connected > pool_limit(world, id) && pool_limit(world, id) < c->people.count));
+}
+
+void people_forget(struct world *world, uint32_t id)
+{
+    struct people *people = &client_of(world, id)->people;
+    vector_clear(&world->region, &people->persons);
+    *people = (struct people){.persons = people->persons, .block = people->block};
+}

@@ -1,0 +1,421 @@
+/* The life of a Kafka broker's process, and its kind. */
+#include "sim/kafka/broker.h"
+
+#include "sim/engine/hot.h"
+#include "sim/kafka/partition_view.h"
+#include "sim/machine/machine.h"
+#include "sim/net/process.h"
+#include "sim/net/tcp/tcp.h"
+
+#define BACKLOG    50
+#define HEAP_BYTES (512ull << 20)    /* half of -Xmx1G, which its start script asks for */
+#define BEAT_NS    (2 * SECOND_NS)   /* broker.heartbeat.interval.ms */
+#define CLEAN_NS   (300 * SECOND_NS) /* log.retention.check.interval.ms */
+#define LEAVE_NS   (5 * SECOND_NS)   /* for a controller that does not answer a broker that ends */
+
+void log_news(struct world *world, struct log *b, uint32_t place, enum log_audience whom)
+{
+    b->news = b->news == 0 || b->news == place + 1 ? place + 1 : LOG_NEWS_MANY;
+    leader_changed(world, b, place, whom);
+}
+
+void log_upset(struct world *world, struct log *b, uint32_t place)
+{
+    leader_changed(world, b, place, LOG_FOR_ALL);
+    for (uint32_t i = 1; i <= b->peers.count; i++)
+        log_peer_at(world, b, i)->counted = 0;
+}
+
+void log_say(struct world *world, uint32_t id, const char *words, uint32_t about)
+{
+    char line[160];
+    const char *const names[4] = {component_at(world, about)->name, NULL, NULL, NULL};
+    text_add_template(&TEXT_CLEARED(line), words, names);
+    component_log(world, id, line);
+}
+
+static struct payload life_of(const struct world *world, uint32_t id)
+{
+    return (struct payload){.u32 = {component_at(world, id)->life}};
+}
+
+/* --- start ------------------------------------------------------------------------------------ */
+
+static void opens(struct world *world, uint32_t id)
+{
+    struct log *b = log_of(world, id);
+    const struct payload life = life_of(world, id);
+    b->state = LOG_UP;
+    b->isr_ns = b->clean_ns = world->now_ns;
+    b->beat_ns = 0;
+    tcp_listen(world, id, BACKLOG);
+    quorum_start(world, id);
+    peers_link(world, id);
+    if (component_at(world, id)->life == 1)
+        controller_welcome(world, id);
+    world_after(world, LOG_TICK_NS, id, LOG_EVENT_TICK, &life);
+}
+
+/* What is added is up at once. */
+static void starts(struct world *world, uint32_t id)
+{
+    struct log *b = log_of(world, id);
+    const struct payload life = life_of(world, id);
+    b->state = LOG_BOOTS;
+    if (component_at(world, id)->life > 1)
+        log_renew_settings(world, id);
+    replica_disks(world, id);
+    if (!memory_take(world, id, HEAP_BYTES))
+        return;
+    if (component_at(world, id)->life == 1)
+        opens(world, id);
+    else
+        world_after(world, parameter_get(world, id, LOG_STARTUP), id, LOG_EVENT_BOOTED, &life);
+}
+
+COLD static void booted(struct world *world, uint32_t id)
+{
+    uint64_t records = 0;
+    const struct log *b = log_of(world, id);
+    opens(world, id);
+    if (b->replicas.count != 0)
+        group_reload(world, id);
+    for (uint32_t place = 1; place < b->replicas.count; place++)
+        records += replica_at(world, b, place)->records.count;
+    trace(world, id, TRACE_QUEUE_READY, parameter_get(world, id, LOG_STARTUP), records);
+    component_log(world, id, "[KafkaRaftServer] Kafka Server started");
+}
+
+/* --- end -------------------------------------------------------------------------------------- */
+
+static void gone(struct world *world, uint32_t id, bool power)
+{
+    struct log *b = log_of(world, id);
+    if (!power)
+        tcp_process_ended(world, id);
+    roles_drop(world, id);
+    b->state = LOG_DOWN;
+    b->news = b->closing = b->closes = 0;
+    quorum_gone(world, id, power);
+    log_channels_forget(world, id);
+    peers_unlink(world, id);
+    if (power)
+        replica_power(world, id);
+    group_forget(world, id);
+    vector_clear(&world->region, &b->missed);
+    cpu_cancel_all(world, id);
+    disk_forget(world, id);
+    memory_give_all(world, id);
+}
+
+void log_halt(struct world *world, uint32_t id)
+{
+    component_log(world, id, "Shutdown broker because all log dirs have failed");
+    component_exit(world, id, 1);
+    gone(world, id, false);
+}
+
+/* It says so to the controller, which lets others lead; then it syncs its files and exits. */
+static void ends(struct world *world, uint32_t id)
+{
+    struct log *b = log_of(world, id);
+    if (!component_at(world, id)->up || b->state == LOG_ENDS)
+        return;
+    if (b->state == LOG_BOOTS) {
+        component_exit(world, id, 0);
+        gone(world, id, false);
+        return;
+    }
+    b->state = LOG_ENDS;
+    b->ends_ns = world->now_ns;
+    b->beat_ns = 0;
+}
+
+COLD static void exits(struct world *world, uint32_t id)
+{
+    component_log(world, id, "[KafkaRaftServer] shut down completed");
+    component_exit(world, id, 0);
+    gone(world, id, false);
+}
+
+/* As the metadata that came knows it; all zero before any came. */
+static struct log_node own_node(const struct world *world, const struct log *b)
+{
+    return b->now == 0 ? (struct log_node){0} : *log_node_at(world, b->now, b->node);
+}
+
+static bool is_fenced(const struct world *world, const struct log *b)
+{
+    return b->node == 0 || own_node(world, b).fenced != 0;
+}
+
+/* False: its process is gone. */
+static bool ends_when_let(struct world *world, uint32_t id)
+{
+    struct log *b = log_of(world, id);
+    if (b->state != LOG_ENDS || b->closes != 0 ||
+        (!is_fenced(world, b) && b->ends_ns + LEAVE_NS > world->now_ns))
+        return true;
+    b->closes = 1;
+    b->closing = replica_sync_all(world, id);
+    if (b->closing != 0)
+        return true;
+    exits(world, id);
+    return false;
+}
+
+/* --- each tenth of a second ------------------------------------------------------------------- */
+
+/* To the controller: each two seconds, and at once while it is not taken in. */
+static void beats(struct world *world, uint32_t id)
+{
+    struct log *b = log_of(world, id);
+    const struct component *own = component_at(world, id);
+    struct message beat = kafka_message(KAFKA_BROKER_HEARTBEAT);
+    uint32_t peer = peers_find(world, id, b->controller);
+    bool in = b->node != 0 && own_node(world, b).life == own->life &&
+              own_node(world, b).fenced == (b->state == LOG_ENDS);
+    if (in && b->beat_ns + BEAT_NS > world->now_ns)
+        return;
+    beat.kafka.first = own->life;
+    beat.flags = b->state == LOG_ENDS;
+    if (b->controller == id)
+        controller_beat(world, id, id, &beat);
+    else if (peer == 0 || !peers_say(world, id, peer, &beat))
+        return;
+    b->beat_ns = world->now_ns;
+}
+
+COLD static void ticks(struct world *world, uint32_t id)
+{
+    struct log *b = log_of(world, id);
+    const struct payload life = life_of(world, id);
+    peers_link(world, id);
+    quorum_tick(world, id);
+    beats(world, id);
+    controller_tick(world, id);
+    leader_tick(world, id);
+    for (uint32_t i = 1; i <= b->peers.count; i++)
+        follower_fetch(world, id, i);
+    group_tick(world, id);
+    replica_disks(world, id);
+    if (b->clean_ns + CLEAN_NS <= world->now_ns) {
+        b->clean_ns = world->now_ns;
+        replica_clean(world, id);
+    }
+    if (b->state == LOG_DOWN || !ends_when_let(world, id))
+        return;
+    leader_serve(world, id);
+    world_after(world, LOG_TICK_NS, id, LOG_EVENT_TICK, &life);
+}
+
+/* --- events ----------------------------------------------------------------------------------- */
+
+static void happens(struct world *world, uint32_t id, unsigned what, const struct payload *payload)
+{
+    struct log *b = log_of(world, id);
+    bool lives = payload->u32[0] == component_at(world, id)->life;
+    switch ((enum log_event)what) {
+    case LOG_EVENT_READ:
+        log_channels_read(world, id, payload);
+        break;
+    case LOG_EVENT_HEARD:
+        peers_heard(world, id, payload);
+        break;
+    case LOG_EVENT_TICK:
+        if (lives && b->state >= LOG_UP)
+            ticks(world, id);
+        break;
+    case LOG_EVENT_BOOTED:
+        if (lives && b->state == LOG_BOOTS)
+            booted(world, id);
+        break;
+    case LOG_EVENT_META:
+        quorum_synced(world, id, payload);
+        break;
+    case LOG_EVENT_CLOSED:
+        if (b->closing != 0 && --b->closing == 0)
+            exits(world, id);
+        break;
+    }
+}
+
+/* The last thing that each event does: fetches that waited for what is new are answered. */
+static void settles(struct world *world, uint32_t id)
+{
+    if (log_of(world, id)->news != 0 && log_of(world, id)->state >= LOG_UP)
+        leader_serve(world, id);
+}
+
+static void kafka_event(struct world *world, uint32_t id, const struct event *event)
+{
+    if (component_at(world, id)->paused != 0) {
+        late_keep(world, &log_of(world, id)->missed, event);
+        return;
+    }
+    happens(world, id, event_what(event), &event->payload);
+    settles(world, id);
+}
+
+static void kafka_socket(struct world *world, uint32_t id, uint32_t connection,
+                         enum socket_event what)
+{
+    if (what == SOCKET_ACCEPTABLE)
+        log_channels_accept(world, id);
+    else if (!peers_socket(world, id, connection, what))
+        log_channels_socket(world, id, connection, what);
+    settles(world, id);
+}
+
+/* SIGCONT: what came due meanwhile, in its order. */
+static void thaws(struct world *world, uint32_t id)
+{
+    process_resume(world, id);
+    late_happen(world, id, &log_of(world, id)->missed, happens);
+    settles(world, id);
+}
+
+static void kafka_signal(struct world *world, uint32_t id, enum signal signal)
+{
+    switch (signal) {
+    case SIGNAL_START:
+        starts(world, id);
+        break;
+    case SIGNAL_KILL:
+        gone(world, id, false);
+        break;
+    case SIGNAL_POWER:
+        gone(world, id, true);
+        break;
+    case SIGNAL_TERM:
+        ends(world, id);
+        break;
+    case SIGNAL_STOP:
+        process_pause(world, id);
+        break;
+    case SIGNAL_CONT:
+        thaws(world, id);
+        break;
+    }
+}
+
+/* --- its settings ----------------------------------------------------------------------------- */
+
+/* Partitions can only be added. */
+static bool partitions_check(const struct world *world, uint32_t id, uint64_t wanted,
+                             struct error *error)
+{
+    char given[24], least[24];
+    uint32_t places = log_version(world, log_newest(world, id))->places;
+    if (places <= wanted + 1)
+        return true;
+    text_add_u64(&TEXT(given), wanted);
+    text_add_u64(&TEXT(least), places - 1);
+    return error_set(error, ERROR_OUT_OF_RANGE, LOG_PARTITIONS, given, least, "1000");
+}
+
+static bool kafka_check(struct world *world, uint32_t id, const uint64_t *values,
+                        struct error *error)
+{
+    const char *join = string_at(world, (ref)values[LOG_JOIN]);
+    uint32_t to = component_find(world, join), nodes = 0;
+    if (!partitions_check(world, id, values[LOG_PARTITIONS], error))
+        return false;
+    if (join[0] == 0 || strcmp(join, parameter_text(world, id, LOG_JOIN)) == 0)
+        return true;
+    if (to == 0)
+        return error_set(error, ERROR_NOTHING_NAMED, LOG_JOIN, join);
+    if (to == id || component_at(world, to)->kind != KIND_KAFKA)
+        return error_set(error, ERROR_NO_LOG, LOG_JOIN, join);
+    for (uint32_t i = 0; (i = log_next(world, to, i)) != 0;)
+        nodes++;
+    return nodes < LOG_NODES_MOST || error_set(error, ERROR_CLUSTER_FULL, LOG_JOIN, join);
+}
+
+static void kafka_init(struct world *world, uint32_t id)
+{
+    uint32_t machine = component_at(world, id)->machine;
+    for (uint32_t file = 0; (file = file_next(world, machine, file)) != 0;)
+        log_of(world, id)->inherits |= file_at(world, file)->owner == id;
+    ledger_open(world, id);
+    log_name_cluster(world, id);
+    log_take_settings(world, id);
+}
+
+static void kafka_changed(struct world *world, uint32_t id, unsigned parameter)
+{
+    log_share_settings(world, id, parameter); /* they are read when they are needed */
+}
+
+static void kafka_removed(struct world *world, uint32_t id)
+{
+    struct log *b = log_of(world, id);
+    for (uint32_t place = 0; place < b->replicas.count; place++) {
+        replica_remove(world, id, place, LOST_DISK);
+        vector_clear(&world->region, &replica_at(world, b, place)->waits);
+        vector_clear(&world->region, &replica_at(world, b, place)->followers);
+    }
+    group_forget(world, id);
+    vector_clear(&world->region, &b->replicas);
+    vector_clear(&world->region, &b->missed);
+}
+
+/* --- for people ------------------------------------------------------------------------------- */
+
+/* Too few are in sync for what min.insync.replicas asks: acks=all waits. */
+static bool kafka_is_full(const struct world *world, uint32_t id)
+{
+    const struct log *b = log_of(world, id);
+    for (uint32_t place = 1; log_serves(world, id) && place < b->replicas.count; place++) {
+        const struct replica *r = replica_at(world, b, place);
+        uint64_t copies = parameter_get(world, id, LOG_REPLICATION_FACTOR);
+        uint64_t least = parameter_get(world, id, LOG_MIN_INSYNC);
+        if (r->role == REPLICA_LEADS &&
+            (uint64_t)__builtin_popcount(r->isr) < (least < copies ? least : copies))
+            return true;
+    }
+    return false;
+}
+
+static const struct over_time kafka_over_time[] = {
+    {"appended", {"new records", "새 레코드"}},
+    {"leads", {"leader partitions", "리더 파티션"}},
+    {"under_replicated", {"under-replicated partitions", "복제 부족 파티션"}},
+    {NULL, {NULL, NULL}}};
+static const struct protocol *const protocols[] = {&kafka_protocol, NULL};
+static const struct operation operations[] = {{.message = KAFKA_PRODUCE, .writes = true}};
+
+const struct kind kafka_kind = {
+    .name = "kafka",
+    .program = "java",
+    .also = "log",
+    .en = "Kafka broker (KRaft) with one topic, replicated partitions and consumer groups",
+    .ko = "토픽 하나를 제공하는 Kafka 브로커(KRaft). 파티션 복제와 컨슈머 그룹을 지원합니다",
+    .role = ROLE_SERVICE,
+    .taken_by = "kill",
+    .hands_out = true,
+    .state_bytes = sizeof(struct log),
+    .process = true,
+    .buildable = true,
+    .ports = {9092},
+    .parameter_count = LOG_PARAMETERS + RESTART_PARAMETERS,
+    .metric_count = &log_metric_count,
+    .parameters = log_parameters,
+    .metrics = log_metrics,
+    .operations = operations,
+    .report = &partition_table,
+    .check = kafka_check,
+    .init = kafka_init,
+    .signal = kafka_signal,
+    .event = kafka_event,
+    .socket = kafka_socket,
+    .changed = kafka_changed,
+    .removed = kafka_removed,
+    .payloads = log_channels_payloads,
+    .tell = log_tell,
+    .keeps = &track_keeper,
+    .list_destroyed = replica_list_destroyed,
+    .is_full = kafka_is_full,
+    .over_time = kafka_over_time,
+    .protocols = protocols,
+};

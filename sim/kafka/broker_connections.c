@@ -1,0 +1,257 @@
+/* Who connected to the broker: producers, consumers and other brokers, and what they ask. */
+#include "sim/engine/hot.h"
+#include "sim/kafka/broker.h"
+#include "sim/machine/machine.h"
+#include "sim/net/payload.h"
+#include "sim/net/tcp/tcp.h"
+
+#define REQUEST_NS (30 * US_NS) /* CPU time of one */
+#define READ_MOST  64u
+
+static bool log_channels_is(const struct world *world, const struct log *b, uint32_t channel,
+                            uint32_t serial)
+{
+    return channel != 0 && channel <= b->channels.count &&
+           log_channel_at(world, b, channel)->socket != 0 &&
+           log_channel_at(world, b, channel)->serial == serial;
+}
+
+void log_answer(struct world *world, uint32_t id, uint32_t channel, uint32_t serial,
+                const struct message *answer)
+{
+    const struct log *b = log_of(world, id);
+    if (!log_channels_is(world, b, channel, serial))
+        return;
+    struct log_channel *c = log_channel_at(world, b, channel);
+    if (c->unsent.count == 0 && tcp_send(world, c->socket, id, answer))
+        return;
+    struct message *kept = vector_push(&world->region, &c->unsent, sizeof *kept);
+    if (kept == NULL)
+        return;
+    *kept = *answer;
+    payload_keep(world, kept);
+}
+
+static struct message *unsent_at(const struct world *world, const struct log_channel *c, uint32_t i)
+{
+    return vector_at(&world->region, &c->unsent, i);
+}
+
+COLD void log_channel_flush(struct world *world, uint32_t id, uint32_t channel)
+{
+    struct log_channel *c = log_channel_at(world, log_of(world, id), channel);
+    uint32_t sent = 0;
+    while (sent < c->unsent.count && tcp_send(world, c->socket, id, unsent_at(world, c, sent)))
+        payload_drop(world, unsent_at(world, c, sent++));
+    struct message *messages = unsent_at(world, c, 0);
+    c->unsent.count -= sent;
+    memmove(messages, messages + sent, c->unsent.count * sizeof *messages);
+    memset(messages + c->unsent.count, 0, sent * sizeof *messages);
+}
+
+uint64_t log_channels_payloads(const struct world *world, uint32_t id)
+{
+    const struct log *b = log_of(world, id);
+    uint64_t count = 0;
+    for (uint32_t channel = 1; channel <= b->channels.count; channel++) {
+        const struct log_channel *c = log_channel_at(world, b, channel);
+        for (uint32_t i = 0; i < c->unsent.count; i++)
+            count += unsent_at(world, c, i)->payload != 0;
+    }
+    return count;
+}
+
+/* --- coming and going ------------------------------------------------------------------------- */
+
+COLD static void channel_clear(struct world *world, uint32_t id, struct log_channel *c)
+{
+    leader_follower_wake_all(world, log_of(world, id), c);
+    for (uint32_t i = 0; i < c->unsent.count; i++)
+        payload_drop(world, unsent_at(world, c, i));
+    vector_clear(&world->region, &c->unsent);
+    vector_clear(&world->region, &c->wishes);
+    *c = (struct log_channel){0};
+}
+
+void log_channels_accept(struct world *world, uint32_t id)
+{
+    struct log *b = log_of(world, id);
+    for (uint32_t socket; (socket = tcp_accept(world, id)) != 0;) {
+        uint32_t channel = 1, from = tcp_peer(world, socket, id);
+        while (channel <= b->channels.count && log_channel_at(world, b, channel)->socket != 0)
+            channel++;
+        if (channel > b->channels.count &&
+            vector_push(&world->region, &b->channels, sizeof(struct log_channel)) == NULL)
+            return;
+        *log_channel_at(world, b, channel) =
+            (struct log_channel){.socket = socket, .serial = ++b->serials};
+        tcp_set_cookie(world, socket, id, channel);
+        tcp_set_option(world, socket, id, TCP_OPTION_NODELAY, 1);
+        peers_met(world, id, from);
+    }
+}
+
+void log_channels_close(struct world *world, uint32_t id, uint32_t channel)
+{
+    struct log_channel *c = log_channel_at(world, log_of(world, id), channel);
+    uint32_t socket = c->socket;
+    track_over(world, socket, TRACK_TO_BROKER);
+    channel_clear(world, id, c);
+    tcp_close(world, socket, id);
+}
+
+void log_channels_forget(struct world *world, uint32_t id)
+{
+    struct log *b = log_of(world, id);
+    for (uint32_t i = 1; i <= b->channels.count; i++) {
+        struct log_channel *c = log_channel_at(world, b, i);
+        if (c->socket != 0)
+            track_over(world, c->socket, TRACK_TO_BROKER);
+        channel_clear(world, id, c);
+    }
+    vector_clear(&world->region, &b->channels);
+}
+
+/* --- requests --------------------------------------------------------------------------------- */
+
+/* Who leads which partition, as this broker knows it. */
+COLD static void metadata_tell(struct world *world, uint32_t id, uint32_t channel,
+                               const struct message *what)
+{
+    const struct log *b = log_of(world, id);
+    const struct log_version *v = log_version(world, b->now);
+    struct message answer = kafka_message(KAFKA_METADATA_TOLD);
+    uint32_t places = v->places;
+    while (places > 1 && log_place_at(world, b->now, places - 1)->replicas == 0)
+        places--; /* there is no such topic yet */
+    struct kafka_leader *rows =
+        places == 0 ? NULL
+                    : payload_write(world, &answer, places * (uint32_t)sizeof(struct kafka_leader));
+    for (uint32_t i = 0; rows != NULL && i < places; i++) {
+        const struct log_place *p = log_place_at(world, b->now, i);
+        rows[i].component = p->leader == 0 ? 0 : log_node_at(world, b->now, p->leader)->component;
+        rows[i].epoch = p->epoch;
+    }
+    answer.bytes += 40 * places;
+    answer.kafka.tag = what->kafka.tag;
+    log_answer(world, id, channel, log_channel_at(world, b, channel)->serial, &answer);
+}
+
+/* Which node fetches on this channel. */
+static void follower_find(const struct world *world, const struct log *b, struct log_channel *c,
+                          uint32_t from)
+{
+    uint32_t node = c->follower;
+    c->flags |= LOG_CHANNEL_BROKER;
+    if (c->version == b->now)
+        return;
+    c->version = b->now;
+    for (uint32_t i = 1; i <= log_version(world, b->now)->nodes; i++)
+        node = log_node_at(world, b->now, i)->component == from ? i : node;
+    if (node == c->follower)
+        return;
+    leader_follower_wake_all(world, b, c);
+    c->follower = node;
+    for (uint32_t place = 0; place < c->wishes.count; place++) {
+        places_add(&c->news, place);
+        places_add(&c->moving, place);
+    }
+}
+
+static void channel_hear(struct world *world, uint32_t id, uint32_t channel,
+                         const struct message *what)
+{
+    struct log *b = log_of(world, id);
+    struct log_channel *c = log_channel_at(world, b, channel);
+    uint32_t from = tcp_peer(world, c->socket, id);
+    if (!kafka_is(what)) {
+        log_channels_close(world, id, channel);
+        return;
+    }
+    switch ((enum kafka_type)what->type) {
+    case KAFKA_METADATA:
+        metadata_tell(world, id, channel, what);
+        break;
+    case KAFKA_PRODUCE:
+        leader_produce(world, id, channel, what);
+        break;
+    case KAFKA_FETCH:
+        if (component_at(world, from)->kind == KIND_KAFKA)
+            follower_find(world, b, c, from);
+        leader_fetch(world, id, channel, what);
+        break;
+    case KAFKA_LIST_OFFSETS:
+        leader_list(world, id, channel, what);
+        break;
+    case KAFKA_VOTE:
+    case KAFKA_APPEND:
+        quorum_asked(world, id, channel, what);
+        break;
+    case KAFKA_BROKER_HEARTBEAT:
+        controller_beat(world, id, from, what);
+        break;
+    case KAFKA_ALTER_PARTITION:
+        controller_alter(world, id, from, what);
+        break;
+    default:
+        group_asked(world, id, channel, what);
+        break;
+    }
+}
+
+/* Starts on what waits in the socket. */
+static void channel_read(struct world *world, uint32_t id, uint32_t channel)
+{
+    struct log_channel *c = log_channel_at(world, log_of(world, id), channel);
+    uint32_t waiting = tcp_waiting(world, c->socket, id);
+    if ((c->flags & LOG_CHANNEL_BUSY) != 0 || waiting == 0)
+        return;
+    const struct payload payload = {
+        .u32 = {channel, c->serial, waiting < READ_MOST ? waiting : READ_MOST}};
+    c->flags |= LOG_CHANNEL_BUSY;
+    cpu_run(world, id, payload.u32[2] * REQUEST_NS, LOG_EVENT_READ, &payload);
+}
+
+void log_channels_read(struct world *world, uint32_t id, const struct payload *payload)
+{
+    uint32_t channel = payload->u32[0], serial = payload->u32[1];
+    struct message what;
+    for (uint32_t i = 0; i < payload->u32[2]; i++) {
+        const struct log *b = log_of(world, id); /* what is asked may end the process */
+        if (!log_channels_is(world, b, channel, serial) ||
+            !tcp_receive(world, log_channel_at(world, b, channel)->socket, id, &what))
+            break;
+        channel_hear(world, id, channel, &what);
+    }
+    if (!log_channels_is(world, log_of(world, id), channel, serial))
+        return;
+    log_channel_at(world, log_of(world, id), channel)->flags &= ~(uint32_t)LOG_CHANNEL_BUSY;
+    channel_read(world, id, channel);
+}
+
+bool log_channels_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what)
+{
+    struct log *b = log_of(world, id);
+    uint32_t channel = (uint32_t)tcp_cookie(world, socket, id);
+    if (channel == 0 || channel > b->channels.count ||
+        log_channel_at(world, b, channel)->socket != socket)
+        return false;
+    switch (what) {
+    case SOCKET_READABLE:
+        channel_read(world, id, channel);
+        break;
+    case SOCKET_CLOSED:
+        log_channels_close(world, id, channel);
+        break;
+    case SOCKET_RESET:
+        track_over(world, socket, TRACK_TO_BROKER);
+        channel_clear(world, id, log_channel_at(world, b, channel));
+        break;
+    case SOCKET_WRITABLE:
+        b->news = LOG_NEWS_MANY;
+        break;
+    default:
+        break;
+    }
+    return true;
+}

@@ -1,0 +1,180 @@
+/*
+ * Connections to the other brokers of the cluster: fetches, heartbeats and the controllers' votes
+ * go out on them, and their answers come back.
+ */
+#include "sim/engine/hot.h"
+#include "sim/kafka/broker.h"
+#include "sim/machine/machine.h"
+#include "sim/net/connector.h"
+#include "sim/net/tcp/tcp.h"
+
+#define ANSWER_NS  (20 * US_NS) /* CPU time of one */
+#define RETRY_NS   (100 * MS_NS)
+#define SILENCE_NS (2 * SECOND_NS)  /* controller.quorum.request.timeout.ms */
+#define SETUP_NS   (10 * SECOND_NS) /* socket.connection.setup.timeout.ms */
+
+uint32_t peers_find(const struct world *world, uint32_t id, uint32_t component)
+{
+    const struct log *b = log_of(world, id);
+    for (uint32_t i = 1; component != 0 && i <= b->peers.count; i++)
+        if (log_peer_at(world, b, i)->component == component)
+            return i;
+    return 0;
+}
+
+static void connects(struct world *world, uint32_t id, uint32_t number)
+{
+    struct log_peer *peer = log_peer_at(world, log_of(world, id), number);
+    peer->socket = connector_connect(world, id, peer->component);
+    peer->life = component_at(world, peer->component)->life;
+    peer->up = peer->fetches = 0;
+    peer->asked_ns = world->now_ns;
+}
+
+COLD static void cut_off(struct world *world, uint32_t id, uint32_t number)
+{
+    struct log_peer *peer = log_peer_at(world, log_of(world, id), number);
+    if (peer->socket != 0)
+        tcp_close(world, peer->socket, id);
+    peer->socket = peer->up = peer->fetches = 0;
+    peer->retry_ns = world->now_ns + RETRY_NS;
+}
+
+static void peer_drop(struct world *world, uint32_t id, uint32_t number)
+{
+    struct log *b = log_of(world, id);
+    cut_off(world, id, number);
+    *log_peer_at(world, b, number) = *log_peer_at(world, b, b->peers.count);
+    *log_peer_at(world, b, b->peers.count) = (struct log_peer){0};
+    b->peers.count--;
+}
+
+void peers_link(struct world *world, uint32_t id)
+{
+    struct log *b = log_of(world, id);
+    for (uint32_t i = b->peers.count; i > 0; i--) {
+        const struct log_peer *peer = log_peer_at(world, b, i);
+        const struct component *other = component_at(world, peer->component);
+        if (other->kind != KIND_KAFKA || other->order != peer->order)
+            peer_drop(world, id, i); /* it was removed */
+    }
+    for (uint32_t i = 0; (i = log_next(world, id, i)) != 0;) {
+        if (i == id || peers_find(world, id, i) != 0)
+            continue;
+        struct log_peer *peer = vector_push(&world->region, &b->peers, sizeof *peer);
+        if (peer == NULL)
+            return;
+        *peer = (struct log_peer){.component = i,
+                                  .order = component_at(world, i)->order,
+                                  .heard_ns = world->now_ns,
+                                  .beat_ns = world->now_ns};
+    }
+    for (uint32_t i = 1; i <= b->peers.count; i++) {
+        const struct log_peer *peer = log_peer_at(world, b, i);
+        uint64_t patience_ns = peer->up != 0 ? SILENCE_NS : SETUP_NS;
+        if (peer->socket != 0 && peer->asked_ns != TIME_NEVER &&
+            peer->asked_ns + patience_ns <= world->now_ns)
+            cut_off(world, id, i);
+        if (peer->socket == 0 && peer->retry_ns <= world->now_ns)
+            connects(world, id, i);
+    }
+}
+
+void peers_unlink(struct world *world, uint32_t id)
+{
+    vector_clear(&world->region, &log_of(world, id)->peers);
+}
+
+void peers_met(struct world *world, uint32_t id, uint32_t component)
+{
+    uint32_t number = peers_find(world, id, component);
+    if (number == 0)
+        return;
+    const struct log_peer *peer = log_peer_at(world, log_of(world, id), number);
+    if (peer->up != 0 && peer->life == component_at(world, component)->life)
+        return;
+    if (peer->up == 0 && peer->socket != 0 && peer->asked_ns + SECOND_NS > world->now_ns)
+        return; /* it was begun just now */
+    cut_off(world, id, number);
+    connects(world, id, number);
+}
+
+bool peers_say(struct world *world, uint32_t id, uint32_t number, const struct message *what)
+{
+    struct log_peer *peer = log_peer_at(world, log_of(world, id), number);
+    if (peer->up == 0 || !tcp_send(world, peer->socket, id, what))
+        return false;
+    if (peer->asked_ns == TIME_NEVER && what->type != KAFKA_ALTER_PARTITION &&
+        what->type != KAFKA_BROKER_HEARTBEAT)
+        peer->asked_ns = world->now_ns;
+    return true;
+}
+
+/* --- what sockets tell ------------------------------------------------------------------------ */
+
+static uint32_t number_of(const struct world *world, const struct log *b, uint32_t socket)
+{
+    for (uint32_t i = 1; socket != 0 && i <= b->peers.count; i++)
+        if (log_peer_at(world, b, i)->socket == socket)
+            return i;
+    return 0;
+}
+
+static void reads(struct world *world, uint32_t id, uint32_t socket)
+{
+    uint32_t waiting = tcp_waiting(world, socket, id);
+    const struct payload payload = {.u32 = {socket, waiting}};
+    if (waiting != 0)
+        cpu_run(world, id, waiting * ANSWER_NS, LOG_EVENT_HEARD, &payload);
+}
+
+void peers_heard(struct world *world, uint32_t id, const struct payload *payload)
+{
+    struct message what;
+    for (uint32_t i = 0; i < payload->u32[1]; i++) {
+        const struct log *b = log_of(world, id);
+        uint32_t number = number_of(world, b, payload->u32[0]);
+        if (number == 0 || !tcp_receive(world, payload->u32[0], id, &what))
+            return;
+        log_peer_at(world, b, number)->asked_ns =
+            log_peer_at(world, b, number)->fetches != 0 && what.type != KAFKA_FETCHED
+                ? world->now_ns
+                : TIME_NEVER;
+        if (what.type == KAFKA_FETCHED)
+            follower_heard(world, id, number, &what);
+        else
+            quorum_heard(world, id, number, &what);
+    }
+}
+
+bool peers_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what)
+{
+    struct log *b = log_of(world, id);
+    uint32_t number = number_of(world, b, socket);
+    if (number == 0)
+        return false;
+    struct log_peer *peer = log_peer_at(world, b, number);
+    switch (what) {
+    case SOCKET_CONNECTED:
+        peer->up = peer->all = 1;
+        peer->counted = 0;
+        peer->asked_ns = TIME_NEVER;
+        b->append_ns = 0; /* a controller has news for it */
+        follower_fetch(world, id, number);
+        break;
+    case SOCKET_READABLE:
+        reads(world, id, socket);
+        break;
+    case SOCKET_CLOSED:
+        cut_off(world, id, number);
+        break;
+    case SOCKET_FAILED:
+    case SOCKET_RESET:
+        peer->socket = 0;
+        cut_off(world, id, number);
+        break;
+    default:
+        break;
+    }
+    return true;
+}

@@ -1,0 +1,161 @@
+/*
+ * The network card of a machine.  See network_card.h.
+ */
+#include "sim/engine/minmax.h"
+#include "sim/machine/inside.h"
+
+__extension__ typedef unsigned __int128 wide;
+
+struct line {
+    uint64_t bandwidth; /* bits a second; UINT64_MAX no limit */
+    uint64_t baseline;  /* the same; 0: none, and no credit */
+    /* Credit is counted as the time in which the baseline fills it: nothing is lost by rounding. */
+    uint64_t credit_ns, full_ns; /* as of free_ns */
+    uint64_t free_ns;            /* when it is done with all that it took */
+    uint64_t queue;              /* packets that may wait */
+    uint64_t delayed;
+    struct departures waiting;
+    struct meter busy;
+};
+
+static struct line *line_at(const struct world *world, uint32_t machine, enum card_line line)
+{
+    return (struct line *)arena_at(&world->region, machine_at(world, machine)->card.lines) + line;
+}
+
+/* So long it takes to move `bits`. */
+static uint64_t move_ns(uint64_t bits, uint64_t bandwidth)
+{
+    return bandwidth == UINT64_MAX ? 0 : bits * SECOND_NS / bandwidth;
+}
+
+/* --- packets -------------------------------------------------------------------------------- */
+
+/* Unused from free_ns to `until_ns`. */
+static void rest(struct line *line, uint64_t until_ns)
+{
+    if (until_ns <= line->free_ns)
+        return;
+    meter_set(&line->busy, line->free_ns, 0);
+    line->credit_ns = min_u64(line->full_ns, line->credit_ns + (until_ns - line->free_ns));
+    line->free_ns = until_ns;
+}
+
+/* How long a packet takes that comes now: as fast as the card is if there is credit for all of it.
+ * *spent_ns: what that costs beyond what fills up meanwhile. */
+static uint64_t turn_ns(const struct line *line, uint64_t now_ns, uint64_t bits, uint64_t *spent_ns)
+{
+    uint64_t fast_ns = move_ns(bits, line->bandwidth);
+    uint64_t unused_ns = now_ns > line->free_ns ? now_ns - line->free_ns : 0;
+    *spent_ns = 0;
+    if (line->baseline == 0)
+        return fast_ns;
+    uint64_t slow_ns = move_ns(bits, line->baseline);
+    if (min_u64(line->full_ns, line->credit_ns + unused_ns) < slow_ns)
+        return slow_ns;
+    *spent_ns = slow_ns - fast_ns;
+    return fast_ns;
+}
+
+bool card_take(struct world *world, uint32_t machine, enum card_line which, uint32_t bytes,
+               struct card_turn *turn)
+{
+    struct line *line = line_at(world, machine, which);
+    uint64_t now_ns = world->now_ns, spent_ns;
+    /* One packet is on the line while `queue` of them wait. */
+    if (departures_after(world, &line->waiting, now_ns) > line->queue) {
+        line->delayed++;
+        machine_at(world, machine)->card.traffic[which].dropped++;
+        return false;
+    }
+    uint64_t took_ns = turn_ns(line, now_ns, (uint64_t)bytes * 8, &spent_ns);
+    uint64_t from_ns = which == CARD_OUT ? now_ns : now_ns - min_u64(now_ns, took_ns);
+    if (line->free_ns > from_ns)
+        line->delayed++;
+    rest(line, from_ns);
+    if (line->busy.level == 0)
+        meter_set(&line->busy, line->free_ns, SHARE_ALL);
+    turn->begin_ns = line->free_ns;
+    turn->end_ns = line->free_ns += took_ns;
+    line->credit_ns -= min_u64(line->credit_ns, spent_ns);
+    return departures_push(world, &line->waiting, turn->end_ns);
+}
+
+uint64_t card_done_ns(const struct world *world, uint32_t machine)
+{
+    return line_at(world, machine, CARD_IN)->free_ns;
+}
+
+/* --- what it says --------------------------------------------------------------------------- */
+
+uint64_t card_wait_ns(const struct world *world, uint32_t machine, enum card_line which)
+{
+    if (machine_at(world, machine)->card.lines == 0)
+        return 0;
+    uint64_t free_ns = line_at(world, machine, which)->free_ns;
+    return free_ns > world->now_ns ? free_ns - world->now_ns : 0;
+}
+
+struct card_use card_use(const struct world *world, uint32_t machine, enum card_line which)
+{
+    if (machine_at(world, machine)->card.lines == 0)
+        return (struct card_use){0};
+    struct line line = *line_at(world, machine, which);
+    rest(&line, world->now_ns);
+    return (struct card_use){
+        .busy = meter_last_second(&line.busy, world->now_ns),
+        .credit = (uint64_t)((wide)line.credit_ns * line.baseline / 8 / SECOND_NS),
+        .delayed = line.delayed,
+    };
+}
+
+/* --- its limits ----------------------------------------------------------------------------- */
+
+/* What is left of the credit stays; full credit stays full, as that of a new machine is. */
+static void line_set(struct line *line, uint64_t now_ns, const uint64_t *values)
+{
+    rest(line, now_ns);
+    uint64_t before = line->baseline;
+    bool full = line->credit_ns >= line->full_ns;
+    line->bandwidth = values[MACHINE_BANDWIDTH];
+    line->baseline = values[MACHINE_BASELINE_BANDWIDTH];
+    line->queue = values[MACHINE_NETWORK_QUEUE];
+    if (line->baseline >= line->bandwidth)
+        line->baseline = 0;
+    line->full_ns = 0;
+    if (line->baseline != 0) {
+        wide full_ns = (wide)values[MACHINE_NETWORK_CREDIT] * 8 * SECOND_NS / line->baseline;
+        wide left_ns = (wide)line->credit_ns * before / line->baseline;
+        line->full_ns = full_ns < TIME_NEVER / 2 ? (uint64_t)full_ns : TIME_NEVER / 2;
+        line->credit_ns = full || left_ns > line->full_ns ? line->full_ns : (uint64_t)left_ns;
+    }
+}
+
+void card_changed(struct world *world, uint32_t machine)
+{
+    struct card *card = &machine_at(world, machine)->card;
+    const uint64_t *values = arena_at(&world->region, component_at(world, machine)->running);
+    bool limited =
+        values[MACHINE_BANDWIDTH] != UINT64_MAX || values[MACHINE_BASELINE_BANDWIDTH] != 0;
+    if (card->lines == 0 && limited) {
+        card->lines = arena_take(&world->region, CARD_LINES * sizeof(struct line));
+        for (unsigned i = 0; card->lines != 0 && i < CARD_LINES; i++) {
+            line_at(world, machine, i)->free_ns = world->now_ns;
+            meter_start(&line_at(world, machine, i)->busy, world->now_ns);
+        }
+    }
+    /* Once it had a limit it keeps its lines: packets that wait there stay in order. */
+    for (unsigned i = 0; card->lines != 0 && i < CARD_LINES; i++)
+        line_set(line_at(world, machine, i), world->now_ns, values);
+}
+
+void card_removed(struct world *world, uint32_t machine)
+{
+    struct card *card = &machine_at(world, machine)->card;
+    if (card->lines == 0)
+        return;
+    for (unsigned i = 0; i < CARD_LINES; i++)
+        departures_give(world, &line_at(world, machine, i)->waiting);
+    arena_give(&world->region, card->lines, CARD_LINES * sizeof(struct line));
+    card->lines = 0;
+}

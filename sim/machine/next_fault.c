@@ -1,0 +1,65 @@
+/* Which scheduled fault takes a part next: read from the commands that wait in the schedule. */
+#include "sim/machine/next_fault.h"
+
+#include <string.h>
+
+#include "sim/engine/schedule.h"
+#include "sim/machine/machine.h"
+#include "sim/engine/verb.h"
+
+/* power-cut MACHINE | zone=ZONE */
+static bool is_of_machine(const struct world *world, const char *word, uint32_t machine)
+{
+    if (strncmp(word, "zone=", strlen("zone=")) == 0)
+        return strcmp(word + strlen("zone="), parameter_text(world, machine, MACHINE_ZONE)) == 0;
+    return strcmp(word, component_at(world, machine)->name) == 0;
+}
+
+static enum coming ends(const struct world *world, uint32_t id,
+                        const struct command_packed *command)
+{
+    const char *verb = command_packed_word(command, 0), *word = command_packed_word(command, 1);
+    if (verb_has(verb, VERB_KILLS))
+        return strcmp(word, component_at(world, id)->name) == 0 ? COMING_KILL : COMING_NOTHING;
+    if (!verb_has(verb, VERB_CUTS_POWER) ||
+        !is_of_machine(world, word, component_at(world, id)->machine))
+        return COMING_NOTHING;
+    return verb_has(verb, VERB_WIPES_DISK) ? COMING_DESTROY : COMING_POWER;
+}
+
+/* cut A B | A -> B | A~B, isolate A: names the machine. */
+static bool cuts(const struct command_packed *command, const char *machine)
+{
+    const char *verb = command_packed_word(command, 0);
+    size_t bytes = strlen(machine);
+    if (!verb_has(verb, VERB_PARTITIONS))
+        return false;
+    for (unsigned i = 1; i < command->count; i++) {
+        const char *word = command_packed_word(command, i), *other = strchr(word, '~');
+        if ((strncmp(word, machine, bytes) == 0 && (!word[bytes] || word[bytes] == '~')) ||
+            (other && strcmp(other + 1, machine) == 0))
+            return true;
+    }
+    return false;
+}
+
+enum coming coming_fault(const struct world *world, uint32_t id)
+{
+    const char *machine = component_at(world, component_at(world, id)->machine)->name;
+    enum coming coming = COMING_NOTHING;
+    uint64_t first_ns = TIME_NEVER, time_ns;
+    for (uint32_t i = 0; i < world->schedule.count; i++) {
+        const struct command_packed *command = world_scheduled_at(world, i, &time_ns);
+        enum coming one = command && time_ns < first_ns ? ends(world, id, command) : COMING_NOTHING;
+        if (one != COMING_NOTHING) {
+            coming = one;
+            first_ns = time_ns;
+        }
+    }
+    for (uint32_t i = 0; i < world->schedule.count && coming == COMING_POWER; i++) {
+        const struct command_packed *command = world_scheduled_at(world, i, &time_ns);
+        if (command && time_ns == first_ns && cuts(command, machine))
+            coming = COMING_CUT;
+    }
+    return coming;
+}

@@ -1,0 +1,39 @@
+/*
+ * Departures: when each packet that waits for a wire will have left it.  See transmit_queue.h.
+ */
+#include "sim/machine/transmit_queue.h"
+
+#include "sim/engine/hot.h"
+
+#define FIRST_LIMIT 16u
+
+static COLD bool grow(struct world *world, struct departures *departures)
+{
+    uint32_t limit = departures->limit == 0 ? FIRST_LIMIT : departures->limit * 2;
+    ref larger = arena_take(&world->region, (uint64_t)limit * sizeof(uint64_t));
+    if (larger == 0)
+        return false;
+    uint64_t *to = arena_at(&world->region, larger);
+    const uint64_t *from = arena_at(&world->region, departures->times);
+    for (uint32_t i = 0; i < departures->count; i++)
+        to[i] = from[(departures->first + i) & (departures->limit - 1)];
+    arena_give(&world->region, departures->times, (uint64_t)departures->limit * sizeof(uint64_t));
+    departures->times = larger;
+    departures->limit = limit;
+    departures->first = 0;
+    return true;
+}
+
+bool departures_push(struct world *world, struct departures *departures, uint64_t time_ns)
+{
+    if (departures->count == departures->limit && !grow(world, departures))
+        return false;
+    departures_put(world, departures, time_ns);
+    return true;
+}
+
+void departures_give(struct world *world, struct departures *departures)
+{
+    arena_give(&world->region, departures->times, (uint64_t)departures->limit * sizeof(uint64_t));
+    *departures = (struct departures){0};
+}

@@ -1,0 +1,244 @@
+/*
+ * TCP: the short path, for an end at rest: established, nothing lost, all in order.  Like Linux's
+ * header prediction (tcp_rcv_established): one guard, then straight code.
+ *
+ * It leaves the world as the long path does, byte for byte
+ * (tests/unit/sim/net/test_tcp_fast_path.c). A world whose wire has a listener always takes the
+ * long path.
+ */
+#include "sim/net/tcp/tcp_rules.h"
+
+#include <string.h>
+
+#include "sim/net/wire_inside.h"
+
+/* Nothing is being mended, at this end or at the other.  Then no segment that waits for its ACK was
+ * sent twice, and none has a flag. */
+static inline bool is_at_rest(const struct world *world, const struct tcp_end *end,
+                              const struct tcp_flight *flight)
+{
+    if (end->state != TCP_ESTABLISHED || end->backoff != 0 || end_is(end, END_FORGOTTEN) ||
+        wire_is_heard(world))
+        return false;
+    return flight == NULL ||
+           ((flight->recovery | flight->sacked | flight->lost | flight->again | flight->probe_seq |
+             flight->ranges.count | (flight->dsack_from ^ flight->dsack_to)) == 0 &&
+            flight->transmit_for <= TIMER_LOSS_PROBE);
+}
+
+/* --- segments leave --------------------------------------------------------------------- */
+
+/* A segment with the next `length` bytes, or an ACK alone. */
+static inline __attribute__((always_inline)) void segment_leaves(struct world *world,
+                                                                 const struct tcp_site *site,
+                                                                 struct tcp_flight *flight,
+                                                                 uint32_t length)
+{
+    struct way *way = site->way;
+    struct tcp_end *end = site->end;
+    struct segment segment = {.connection = site->index,
+                              .seq = end->snd_nxt,
+                              .ack = end->rcv_nxt,
+                              .length = length,
+                              .epoch = way->epoch,
+                              .flags = SEGMENT_ACK,
+                              .to = (uint16_t)(1u - site->e),
+                              .window = tcp_window_select(world, site)};
+    end->snd_nxt += length;
+    assert(send_sequence_is_valid(end));
+    end->rcv_wnd = segment.window;
+    tcp_ack_paid(end, flight);
+    uint64_t arrival_ns =
+        way_send_plain(world, way, &site->kernel->card, length + TCP_HEADER_BYTES);
+    if (arrival_ns == 0) {
+        tcp_wire_put(world, &segment, false);
+        return;
+    }
+    site->kernel->tcp[TCP_OUT_SEGS]++;
+    struct payload payload;
+    memcpy(&payload, &segment, sizeof payload);
+    if (world_at(world, arrival_ns, world->network, TCP_EVENT_SEGMENT, &payload) != 0)
+        site->connection->in_flight++;
+}
+
+bool tcp_short_ack(struct world *world, uint32_t index, unsigned e)
+{
+    struct tcp_site site = tcp_site(world, index, e);
+    struct tcp_flight *flight = tcp_flight(world, site.end);
+    if (!is_at_rest(world, site.end, flight))
+        return false;
+    segment_leaves(world, &site, flight, 0);
+    return true;
+}
+
+/* Bytes of the next segment; 0: nothing waits, or it may not go now. */
+static inline uint32_t sendable(const struct tcp_end *end, const struct tcp_flight *flight,
+                                uint32_t mss)
+{
+    uint32_t left = end->snd_end - end->snd_nxt, length = left < mss ? left : mss;
+    bool may = length != 0 && flight->sent_count < end->cwnd && window_allows(end, length) &&
+               !nagle_holds(end, flight, length, mss, false);
+    return may ? length : 0;
+}
+
+/* The long path sets the time-out for each segment; at rest the loss probe always replaces it. */
+bool tcp_short_output(struct world *world, const struct tcp_site *site)
+{
+    struct tcp_end *end = site->end;
+    struct tcp_flight *flight = tcp_flight(world, end);
+    if (flight == NULL || !is_at_rest(world, end, flight))
+        return false;
+    uint32_t mss = way_mss(site->way), length = sendable(end, flight, mss);
+    struct tcp_sent *sent = length == 0 ? NULL : tcp_sent_push(world, flight);
+    if (sent == NULL)
+        return false;
+    note_answer(world, end);
+    do {
+        *sent = (struct tcp_sent){
+            .time_ns = world->now_ns, .seq = end->snd_nxt, .end = end->snd_nxt + length};
+        if (length < mss)
+            flight->small_seq = sent->end;
+        segment_leaves(world, site, flight, length);
+        length = sendable(end, flight, mss);
+    } while (length != 0 && (sent = tcp_sent_push(world, flight)) != NULL);
+    note_usage(end, flight);
+    tcp_loss_probe_set(world->now_ns, end, flight, tcp_sent_at(world, flight, 0)->time_ns);
+    tcp_timer_arm(world, site->index, site->e);
+    return true;
+}
+
+/* --- segments come ---------------------------------------------------------------------- */
+
+/* The next in order, with no flag but ACK, which is not older than the last one.  The long path
+ * takes it where the sequence numbers wrap. */
+static inline bool is_expected(const struct tcp_end *end, const struct segment *segment)
+{
+    return segment->flags == SEGMENT_ACK && segment->sacks == 0 && segment->seq == end->rcv_nxt &&
+           end->snd_una != 0 && end->snd_una <= segment->ack && segment->ack <= end->snd_nxt;
+}
+
+/* Its owner reads, hears of data at once, and waits for nothing else. */
+static inline bool owner_is_ready(const struct world *world, const struct tcp_end *end)
+{
+    return (end->flags & (END_QUEUED | END_TOLD_SOON | END_WANTS_WRITE)) == 0 &&
+           end_reads(world, end);
+}
+
+/* Neither a cut, nor a card with a limit, nor a machine without power keeps it from the kernel. */
+static inline bool reaches_kernel(const struct world *world, const struct tcp_site *site,
+                                  const struct way *way, const struct segment *segment)
+{
+    const struct component *machine = component_at(world, site->machine);
+    return way->epoch == segment->epoch && machine->kind == KIND_MACHINE && machine->up &&
+           site->kernel->card.lines == 0;
+}
+
+/* The ACK covers whole segments, at least one. */
+static void take_ack(struct world *world, struct tcp_end *end, struct tcp_flight *flight,
+                     uint32_t ack)
+{
+    struct tcp_sent *sent = tcp_sent_at(world, flight, 0);
+    uint64_t rtt_ns = world->now_ns - sent->time_ns;
+    uint32_t packets = 0;
+    assert(seq_before(end->snd_una, ack));
+    end->snd_una = ack;
+    assert(send_sequence_is_valid(end));
+    flight->retrans_ns = 0;
+    for (;; sent = tcp_sent_at(world, flight, 0)) {
+        flight->rack_ns = sent->time_ns;
+        flight->rack_seq = sent->end;
+        packets++;
+        tcp_sent_forget(world, flight, sent);
+        if (flight->rack_seq == ack || flight->sent_count == 0)
+            break;
+    }
+    flight->rack_rtt_us = (uint32_t)((world->now_ns - flight->rack_ns) / US_NS);
+    tcp_rtt_sample(end, flight, rtt_ns);
+    tcp_hystart(world, end, flight, (uint32_t)(rtt_ns / US_NS));
+    if (flight->sent_count == 0)
+        transmit_set(flight, TIMER_NONE, 0);
+    else
+        tcp_loss_probe_set(world->now_ns, end, flight, world->now_ns);
+    if (window_is_used(end, flight))
+        tcp_cubic_acked(world, end, packets);
+}
+
+/* True: a message has become whole. */
+static inline bool take_data(struct world *world, const struct tcp_site *site, uint32_t length)
+{
+    struct tcp_end *end = site->end;
+    struct tcp_flight *written = tcp_flight(world, site->peer);
+    end->rcv_nxt += length;
+    assert(!seq_before(end->rcv_nxt, end->rcv_read));
+    site->kernel->tcp_bytes += length;
+    memory_grown(world, site->machine);
+    end_set(end, END_ACK);
+    note_data(world, end, length);
+    if (written != NULL && messages_become_whole(world, written, end->rcv_nxt) > 0)
+        return true;
+    tcp_window_read(world, site->index, site->e);
+    return false;
+}
+
+static inline void count_arrival(const struct world *world, const struct tcp_site *site,
+                                 struct way *way, uint32_t length)
+{
+    way->came++;
+    way->came_ns = world->now_ns;
+    site->kernel->tcp[TCP_IN_SEGS]++;
+    if (way->from != way->to) {
+        site->kernel->card.traffic[CARD_IN].packets++;
+        site->kernel->card.traffic[CARD_IN].bytes += length + TCP_HEADER_BYTES;
+    }
+}
+
+/* tcp_output, where mostly nothing waits. */
+static inline void output_waiting(struct world *world, const struct tcp_site *site)
+{
+    const struct tcp_end *end = site->end;
+    const struct tcp_flight *flight = tcp_flight(world, end);
+    if (flight != NULL && (end->snd_nxt != end->snd_end || flight->sent_count >= end->cwnd))
+        tcp_output(world, site->index, site->e);
+    else
+        tcp_timer_arm(world, site->index, site->e);
+}
+
+bool tcp_short_input(struct world *world, const struct event *event)
+{
+    struct segment segment;
+    memcpy(&segment, &event->payload, sizeof segment);
+    uint32_t index = segment.connection;
+    unsigned e = segment.to != 0;
+    struct way *way = way_at(world, tcp_at(world, index)->ways[e ^ 1]);
+    struct tcp_site site = tcp_site_on(world, index, e, way->to);
+    struct tcp_end *end = site.end;
+    struct tcp_flight *flight = tcp_flight(world, end);
+    if (event_what(event) != TCP_EVENT_SEGMENT || !is_expected(end, &segment) ||
+        !is_at_rest(world, end, flight) || !owner_is_ready(world, end) ||
+        !reaches_kernel(world, &site, way, &segment))
+        return false;
+    bool advances = flight != NULL && segment.ack != end->snd_una;
+    if (advances && flight->rack_ns > tcp_sent_at(world, flight, 0)->time_ns)
+        return false; /* a retransmission has overtaken the oldest: RACK decides */
+    count_arrival(world, &site, way, segment.length);
+    end->heard_ms = time_ms(world);
+    end->probes = 0;
+    end->snd_wnd = segment.window;
+    site.kernel->tcp_bytes -= segment.ack - end->snd_una;
+    if (advances)
+        take_ack(world, end, flight, segment.ack);
+    bool readable = segment.length > 0 && take_data(world, &site, segment.length);
+    tcp_ack_or_delay(world, index, e, end);
+    output_waiting(world, &site);
+    const struct kind *kind = readable ? tcp_owner_kind(world, site.connection, e) : NULL;
+    if (kind != NULL && kind->socket != NULL)
+        kind->socket(world, end->component, tcp_socket_of(site.connection, index, e),
+                     SOCKET_READABLE);
+    tcp_flight_settle(world, end);
+    site.connection->in_flight--;
+    if (end->state == TCP_CLOSED) /* its owner has reset it */
+        tcp_release(world, index);
+    else
+        tcp_timers_review(world, index);
+    return true;
+}

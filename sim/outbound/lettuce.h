@@ -1,0 +1,43 @@
+/*
+ * Lettuce 6, Spring Boot's default Redis client, as Spring Data Redis configures it.
+ *
+ * All commands for a target share one connection, and Redis answers them in order.  While that
+ * connection is down, commands wait in a buffer and the client reconnects with a backoff.  A
+ * timeout never closes the connection.  Each pipeline opens a connection of its own.  Locks do not
+ * use this client.
+ *
+ * The owner has LETTUCE_PARAMETER_ROWS in its table, which redis_client_configure reads.
+ */
+#ifndef SIM_OUTBOUND_LETTUCE_H
+#define SIM_OUTBOUND_LETTUCE_H
+
+#include "sim/outbound/redis_options.h"
+#include "sim/outbound/target.h"
+
+enum lettuce_parameter {
+    LETTUCE_CLIENT,
+    LETTUCE_DISCONNECTED_BEHAVIOR,
+    LETTUCE_RECONNECT_DELAY,
+    LETTUCE_TCP_USER_TIMEOUT,
+    LETTUCE_READ_FROM,
+    LETTUCE_REFRESH_ADAPTIVE,
+    LETTUCE_REFRESH_PERIOD,
+    LETTUCE_PARAMETERS
+};
+
+/* TRUTH lettuce.defaults */
+#define LETTUCE_TIMEOUT_NS         (60 * SECOND_NS)
+#define LETTUCE_CONNECT_TIMEOUT_NS (10 * SECOND_NS)
+
+/* Whether Lettuce carries the calls to these names.  `previous` counts if they were removed. */
+bool lettuce_serves(const struct world *world, uint32_t id, const char *names,
+                    enum call_lookup lookup, bool previous);
+
+/* Returns the delay before the reconnect attempt with this number, which counts from 1.  The timer
+ * fires on ticks that count from `timer_start_ns`. */
+uint64_t lettuce_reconnect_delay(const struct world *world, uint32_t id, uint32_t attempt,
+                                 uint64_t timer_start_ns);
+/* Makes a target look up its master again, unless it is connected to this one. */
+void lettuce_follow_master(struct world *world, uint32_t id, uint32_t target, uint32_t master);
+
+#endif

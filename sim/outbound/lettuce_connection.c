@@ -1,0 +1,316 @@
+/* How an endpoint connects, and how it reconnects (Lettuce's ConnectionWatchdog). */
+#include <assert.h>
+
+#include "sim/outbound/lettuce_state.h"
+#include "sim/net/failure.h"
+#include "sim/net/resp.h"
+#include "sim/sentinel/sentinel.h"
+
+/* TRUTH lettuce.defaults */
+#define TIMER_TICK_NS         (100 * MS_NS) /* Netty's HashedWheelTimer fires only on its ticks. */
+#define PERSISTENT_RECONNECTS 5u
+
+uint32_t lettuce_find(const struct world *world, uint32_t id, uint32_t target,
+                      enum endpoint_role role, uint32_t node)
+{
+    if (calls_of(world, id)->lettuce == 0)
+        return 0;
+    for (uint32_t index = 1; index <= lettuce_of(world, id)->endpoints.used; index++) {
+        const struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
+        if (endpoint->target == target && endpoint->role == role && !endpoint->is_retired &&
+            endpoint->state != ENDPOINT_CLOSED && (node == 0 || endpoint->node == node))
+            return index;
+    }
+    return 0;
+}
+
+uint32_t lettuce_create(struct world *world, uint32_t id, uint32_t target, enum endpoint_role role,
+                        uint32_t node)
+{
+    uint32_t index = rows_take(&world->region, &lettuce_of(world, id)->endpoints,
+                               sizeof(struct lettuce_endpoint));
+    if (index != 0)
+        *lettuce_endpoint_at(world, id, index) =
+            (struct lettuce_endpoint){.target = target,
+                                      .node = node,
+                                      .role = (uint8_t)role,
+                                      .state = ENDPOINT_WAITING,
+                                      .created_ns = world->now_ns};
+    return index;
+}
+
+/* --- the timer -------------------------------------------------------------------------------- */
+
+void lettuce_timer_set(struct world *world, uint32_t id, uint32_t index, uint64_t delay_ns)
+{
+    struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
+    const struct payload payload = {.u32 = {0, index}};
+    if (endpoint->timer != 0)
+        world_cancel(world, endpoint->timer);
+    endpoint->is_due = 0;
+    endpoint->timer = delay_ns == 0 ? 0
+                                    : world_after(world, delay_ns, id,
+                                                  (uint8_t)calls_of(world, id)->event, &payload);
+}
+
+void lettuce_timer_fired(struct world *world, uint32_t id, uint32_t index)
+{
+    lettuce_endpoint_at(world, id, index)->timer = 0;
+    lettuce_endpoint_at(world, id, index)->is_due = 1;
+    calls_of(world, id)->lettuce_has_work = 1;
+}
+
+/* The command timeout also limits the whole attempt, from the SYN to the end of the handshake. */
+uint64_t lettuce_connect_timeout(const struct world *world, uint32_t id, uint32_t target)
+{
+    uint64_t timeout_ns = call_target_at(world, id, target)->settings.timeout_ns;
+    return timeout_ns < LETTUCE_CONNECT_TIMEOUT_NS ? timeout_ns : LETTUCE_CONNECT_TIMEOUT_NS;
+}
+
+/* TRUTH lettuce.backoff */
+uint64_t lettuce_reconnect_delay(const struct world *world, uint32_t id, uint32_t attempt,
+                                 uint64_t timer_start_ns)
+{
+    assert(attempt != 0);
+    uint64_t max_ns = lettuce_of(world, id)->settings[LETTUCE_RECONNECT_DELAY];
+    uint64_t delay_ns = attempt > 32 ? max_ns : MS_NS << (attempt - 1);
+    delay_ns = delay_ns < max_ns ? delay_ns : max_ns;
+    return delay_ns + TIMER_TICK_NS - (world->now_ns + delay_ns - timer_start_ns) % TIMER_TICK_NS;
+}
+
+/* --- connecting ------------------------------------------------------------------------------- */
+
+static struct connecting endpoint_connecting(const struct world *world, uint32_t id, uint32_t index)
+{
+    struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
+    const struct call_target *target = call_target_at(world, id, endpoint->target);
+    const char *names = call_target_names(world, target);
+    return (struct connecting){
+        .component = id,
+        .to = endpoint->node != 0 ? component_at(world, endpoint->node)->name : names,
+        .via = endpoint->node == 0 && target->settings.lookup == LOOKUP_SENTINELS ? names : "",
+        .guide = &sentinel_guide,
+        .route = &endpoint->sentinels,
+        .open = connector_connect,
+        .cookie = CALL_COOKIE_BIT | LETTUCE_COOKIE_BIT | index};
+}
+
+/* Each new socket of an attempt, to a Sentinel or to Redis, has its own timeout. */
+static void socket_opened(struct world *world, uint32_t id, uint32_t index)
+{
+    const struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
+    uint64_t user_timeout_ns = lettuce_of(world, id)->settings[LETTUCE_TCP_USER_TIMEOUT];
+    if (endpoint->on.socket != 0 && user_timeout_ns != 0)
+        tcp_set_option(world, endpoint->on.socket, id, TCP_OPTION_USER_TIMEOUT, user_timeout_ns);
+    const uint64_t *keepalive = lettuce_of(world, id)->keepalive;
+    const uint32_t socket = endpoint->on.socket;
+    if (socket != 0 && keepalive[KEEPALIVE_ENABLED] != 0) {
+        tcp_set_option(world, socket, id, TCP_OPTION_KEEPIDLE, keepalive[KEEPALIVE_IDLE]);
+        tcp_set_option(world, socket, id, TCP_OPTION_KEEPINTVL, keepalive[KEEPALIVE_INTERVAL]);
+        tcp_set_option(world, socket, id, TCP_OPTION_KEEPCNT, keepalive[KEEPALIVE_COUNT]);
+        tcp_set_option(world, socket, id, TCP_OPTION_KEEPALIVE, 1);
+    }
+    lettuce_timer_set(world, id, index, lettuce_connect_timeout(world, id, endpoint->target));
+}
+
+void lettuce_connect(struct world *world, uint32_t id, uint32_t index)
+{
+    struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
+    const struct connecting by = endpoint_connecting(world, id, index);
+    endpoint->state = ENDPOINT_CONNECTING;
+    endpoint->sentinels.turn = 0; /* Every lookup starts with the first Sentinel. */
+    connector_open(world, &by, &endpoint->on);
+    socket_opened(world, id, index);
+}
+
+static void socket_release(struct world *world, uint32_t id, struct lettuce_endpoint *endpoint)
+{
+    if (endpoint->on.socket != 0)
+        tcp_close(world, endpoint->on.socket, id);
+    endpoint->on.socket = endpoint->sent = endpoint->received = 0;
+    endpoint->is_readable = endpoint->has_ended = endpoint->was_reset = 0;
+}
+
+void lettuce_close(struct world *world, uint32_t id, uint32_t index, unsigned why)
+{
+    struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
+    socket_release(world, id, endpoint);
+    lettuce_timer_set(world, id, index, 0);
+    endpoint->state = ENDPOINT_CLOSED;
+    endpoint->why = (uint8_t)why;
+    calls_of(world, id)->lettuce_has_work = 1;
+}
+
+void lettuce_first_attempt_fail(struct world *world, uint32_t id, uint32_t index)
+{
+    struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
+    const uint32_t call = endpoint->buffered.first;
+    assert(endpoint->last == 0);
+    if (!endpoint_awaits_first_connection(endpoint) || call == endpoint->buffered.last) {
+        lettuce_close(world, id, index, REFUSED_CONNECT);
+        return;
+    }
+    socket_release(world, id, endpoint);
+    lettuce_timer_set(world, id, index, 0);
+    endpoint->state = ENDPOINT_WAITING;
+    endpoint->is_due = 1; /* The next thread gets the lock, and connects at once. */
+    /* Only the thread that held the lock fails, so its call moves to a closed endpoint. */
+    const uint32_t closed = lettuce_create(world, id, endpoint->target, ENDPOINT_COMMANDS, 0);
+    if (closed == 0)
+        return; /* The region is full, so the world stops. */
+    lettuce_close(world, id, closed, REFUSED_CONNECT);
+    row_list_take_out(outgoing_links(world, id), &lettuce_endpoint_at(world, id, index)->buffered,
+                      call);
+    row_list_put_last(outgoing_links(world, id), &lettuce_endpoint_at(world, id, closed)->buffered,
+                      call);
+    outgoing_at(world, id, call)->carrier = closed;
+}
+
+void lettuce_disconnect(struct world *world, uint32_t id, uint32_t index)
+{
+    struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
+    if (endpoint->role == ENDPOINT_PROBE) {
+        lettuce_close(world, id, index, REFUSED_CONNECT);
+        return;
+    }
+    if (endpoint->last == 0 && endpoint->role != ENDPOINT_SENTINEL_EVENTS) {
+        /* TRUTH lettuce.first-connect: nothing is buffered before the first connection. */
+        if (endpoint_has_commands(endpoint))
+            component_log_often(world, id,
+                                "RedisConnectionFailureException: Unable to connect to Redis");
+        lettuce_first_attempt_fail(world, id, index);
+        return;
+    }
+    socket_release(world, id, endpoint);
+    endpoint->state = ENDPOINT_WAITING;
+    endpoint->attempts++;
+    lettuce_timer_set(world, id, index,
+                      lettuce_reconnect_delay(world, id, endpoint->attempts, endpoint->created_ns));
+}
+
+/* If no Sentinel answers, the watchdog uses the previous address. */
+static void lookup_continue(struct world *world, uint32_t id, uint32_t index,
+                            enum socket_event what)
+{
+    struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
+    const struct connecting by = endpoint_connecting(world, id, index);
+    const struct connector before = endpoint->on;
+    /* A frozen Sentinel accepts the connection, and the handshake then has the command timeout. */
+    if (what == SOCKET_CONNECTED)
+        lettuce_timer_set(world, id, index,
+                          call_target_at(world, id, endpoint->target)->settings.timeout_ns);
+    if (endpoint->role == ENDPOINT_REFRESH &&
+        (what == SOCKET_CONNECTED || what == SOCKET_READABLE)) {
+        lettuce_refresh_socket(world, id, index, what);
+        return;
+    }
+    if (!connector_asking(world, &by, &endpoint->on, what)) {
+        if (endpoint->last == 0) {
+            endpoint->has_ended = 1;
+            return;
+        }
+        endpoint->on.asks = 0;
+        connector_redirect(world, &by, &endpoint->on, endpoint->last);
+    }
+    if (endpoint->on.asks == 0)
+        call_target_at(world, id, endpoint->target)->discovery.told = endpoint->on.to;
+    if (endpoint->on.tried != before.tried || endpoint->on.asks == 0)
+        socket_opened(world, id, index);
+}
+
+/* A PING stands for the HELLO, which Redis answers even while it loads its data. */
+static void handshake_send(struct world *world, uint32_t id, uint32_t index)
+{
+    struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
+    const struct message ping = {.bytes = resp_request_bytes(RESP_PING, 0, 0), .type = RESP_PING};
+    endpoint->state = ENDPOINT_HANDSHAKING;
+    tcp_send(world, endpoint->on.socket, id, &ping);
+    lettuce_timer_set(world, id, index,
+                      call_target_at(world, id, endpoint->target)->settings.timeout_ns);
+}
+
+void lettuce_socket(struct world *world, uint32_t id, uint32_t index, uint32_t socket,
+                    enum socket_event what)
+{
+    if (calls_of(world, id)->lettuce == 0 || index - 1 >= lettuce_of(world, id)->endpoints.used)
+        return;
+    struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
+    if (endpoint->on.socket != socket)
+        return;
+    calls_of(world, id)->lettuce_has_work = 1;
+    if (endpoint->on.asks != 0) {
+        lookup_continue(world, id, index, what);
+    } else if (what == SOCKET_CONNECTED) {
+        handshake_send(world, id, index);
+    } else if (what == SOCKET_READABLE) {
+        endpoint->is_readable = 1;
+    } else if (what == SOCKET_CLOSED) {
+        endpoint->has_ended = 1;
+    } else if (what == SOCKET_FAILED || what == SOCKET_RESET) {
+        if (endpoint_has_commands(endpoint))
+            failure_log(world, id, &endpoint->on,
+                        endpoint->state == ENDPOINT_CONNECTING ? REFUSED_CONNECT : REFUSED_BROKEN,
+                        NULL);
+        endpoint->on.socket = endpoint->is_readable = 0;
+        endpoint->has_ended = endpoint->was_reset = 1;
+    }
+}
+
+static void reconnect_log(struct world *world, uint32_t id, const struct lettuce_endpoint *endpoint,
+                          const char *event)
+{
+    char line[160];
+    if (!endpoint_has_commands(endpoint) || !component_is_process(world, endpoint->last))
+        return;
+    text_printf(&TEXT(line), "%s %s:%u", event,
+                component_at(world, component_at(world, endpoint->last)->machine)->name,
+                (unsigned)component_port(world, endpoint->last));
+    component_log_often(world, id, line);
+}
+
+static void timer_expired(struct world *world, uint32_t id, uint32_t index)
+{
+    struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
+    endpoint->is_due = 0;
+    if (endpoint->role == ENDPOINT_SLOT_LOOKUP) {
+        lettuce_slots_due(world, id, index);
+    } else if (endpoint->state == ENDPOINT_WAITING) {
+        reconnect_log(world, id, endpoint, "Reconnecting, last destination was");
+        lettuce_connect(world, id, index);
+        if (endpoint->attempts >= PERSISTENT_RECONNECTS)
+            lettuce_adaptive_refresh(world, id, endpoint->target);
+    } else if (endpoint->on.asks != 0 && !endpoint->has_ended) {
+        socket_release(world, id, endpoint);
+        lookup_continue(world, id, index, SOCKET_FAILED);
+    } else {
+        endpoint->has_ended = 1;
+    }
+}
+
+void lettuce_maintain(struct world *world, uint32_t id, uint32_t index)
+{
+    struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
+    struct message reply;
+    if (endpoint->state == ENDPOINT_HANDSHAKING && endpoint->is_readable &&
+        tcp_receive(world, endpoint->on.socket, id, &reply)) {
+        if (reply.type == RESP_MAXCLIENTS) {
+            failure_log(world, id, &endpoint->on, REFUSED_CONNECT, &reply);
+            endpoint->has_ended = 1;
+            return;
+        }
+        lettuce_timer_set(world, id, index, 0);
+        for (uint32_t call = endpoint->buffered.first; endpoint->last == 0 && call != 0;
+             call = outgoing_at(world, id, call)->after)
+            call_timer_ensure(world, id, call);
+        endpoint->state = ENDPOINT_ACTIVE;
+        endpoint->last = endpoint->on.to;
+        if (endpoint->attempts != 0)
+            reconnect_log(world, id, endpoint, "Reconnected to");
+        endpoint->attempts = 0;
+        lettuce_activated(world, id, index);
+    } else if (endpoint->state == ENDPOINT_PROBING) {
+        lettuce_refresh_settle(world, id, index);
+    } else if (endpoint->is_due) {
+        timer_expired(world, id, index);
+    }
+}

@@ -1,0 +1,185 @@
+/*
+ * How Lettuce follows a Sentinel failover with read-from=upstream (SentinelConnector).
+ *
+ * An event from a Sentinel schedules a refresh. The refresh asks the first Sentinel that responds
+ * for the master and its replicas, connects to all of them, and waits until each has responded or
+ * failed. Only then do commands move. Just after a failover, the old master is listed as a replica
+ * that is not down yet, so a silent one delays that refresh by a whole timeout. Refreshes can
+ * overlap, and a later one that no longer lists the old master may finish first.
+ */
+#include "sim/outbound/lettuce_state.h"
+#include "sim/net/payload.h"
+#include "sim/net/redis_string.h"
+#include "sim/net/resp.h"
+
+#define SENTINEL_REFRESH_DELAY_NS (5 * SECOND_NS) /* TRUTH lettuce.read-from */
+
+/* --- The Sentinels' events -------------------------------------------------------------------- */
+
+static bool follows_sentinels(const struct world *world, uint32_t id, uint32_t target)
+{
+    return call_target_at(world, id, target)->settings.lookup == LOOKUP_SENTINELS &&
+           lettuce_of(world, id)->settings[LETTUCE_READ_FROM] != 0;
+}
+
+static void sentinels_connect(struct world *world, uint32_t id, uint32_t target)
+{
+    const char *names = call_target_names(world, call_target_at(world, id, target));
+    for (uint32_t i = 0; i < names_count(names); i++) {
+        uint32_t sentinel = component_named(world, names, i), index;
+        if (sentinel != 0 &&
+            lettuce_find(world, id, target, ENDPOINT_SENTINEL_EVENTS, sentinel) == 0 &&
+            (index = lettuce_create(world, id, target, ENDPOINT_SENTINEL_EVENTS, sentinel)) != 0)
+            lettuce_connect(world, id, index);
+    }
+}
+
+/* Lettuce subscribes to all channels, and reacts to these (TopologyRefreshMessagePredicate). */
+static void events_subscribe(struct world *world, uint32_t id, uint32_t socket)
+{
+    const struct string words[] = {
+        string_of("SUBSCRIBE"), string_of("+elected-leader"), string_of("+switch-master"),
+        string_of("+slave"),    string_of("+reset-master"),   string_of("+convert-to-slave"),
+        string_of("+sdown"),    string_of("-sdown"),          string_of("+role-change")};
+    const uint32_t count = sizeof words / sizeof *words;
+    struct message subscribe = {.bytes = 120, .type = RESP_QUERY};
+    char *packed = payload_write(world, &subscribe, strings_packed_bytes(words, count));
+    if (packed == NULL)
+        return;
+    strings_pack(packed, words, count);
+    tcp_send(world, socket, id, &subscribe);
+}
+
+/* The first event schedules a refresh, which also covers the events that arrive until then. */
+void lettuce_sentinel_event(struct world *world, uint32_t id, uint32_t target,
+                            const struct message *event)
+{
+    if ((event->flags & RESP_EVENT_MASTER_STATUS) != 0)
+        return;
+    for (uint32_t index = 1; index <= lettuce_of(world, id)->endpoints.used; index++) {
+        const struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
+        if (endpoint->target == target && endpoint->role == ENDPOINT_REFRESH &&
+            endpoint->state == ENDPOINT_WAITING && !endpoint->is_retired)
+            return;
+    }
+    uint32_t index = lettuce_create(world, id, target, ENDPOINT_REFRESH, 0);
+    if (index != 0)
+        lettuce_timer_set(world, id, index, SENTINEL_REFRESH_DELAY_NS);
+}
+
+void lettuce_follow_master(struct world *world, uint32_t id, uint32_t target, uint32_t master)
+{
+    uint32_t index = lettuce_find(world, id, target, ENDPOINT_COMMANDS, 0);
+    uint32_t last = index != 0 ? lettuce_endpoint_at(world, id, index)->last : 0;
+    if (last != 0 && last != master)
+        lettuce_retire(world, id, target);
+}
+
+void lettuce_activated(struct world *world, uint32_t id, uint32_t index)
+{
+    struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
+    if (endpoint->role == ENDPOINT_SENTINEL_EVENTS) {
+        events_subscribe(world, id, endpoint->on.socket);
+    } else if (endpoint->role == ENDPOINT_PROBE) {
+        calls_of(world, id)->lettuce_has_work = 1;
+    } else if (endpoint->role == ENDPOINT_COMMANDS &&
+               follows_sentinels(world, id, endpoint->target)) {
+        endpoint->node = endpoint->on.to; /* From now on it reconnects without a lookup. */
+        sentinels_connect(world, id, endpoint->target);
+    }
+}
+
+/* --- A refresh (MasterReplicaTopologyRefresh.getNodes) ---------------------------------------- */
+
+static void probe_start(struct world *world, uint32_t id, uint32_t refresh, uint32_t node)
+{
+    const uint32_t target = lettuce_endpoint_at(world, id, refresh)->target;
+    const uint32_t index = node != 0 ? lettuce_create(world, id, target, ENDPOINT_PROBE, node) : 0;
+    if (index == 0)
+        return;
+    lettuce_endpoint_at(world, id, index)->refresh = refresh;
+    lettuce_connect(world, id, index);
+}
+
+void lettuce_refresh_socket(struct world *world, uint32_t id, uint32_t index,
+                            enum socket_event what)
+{
+    struct lettuce_endpoint *refresh = lettuce_endpoint_at(world, id, index);
+    struct message message = {.bytes = resp_request_bytes(RESP_GET_TOPOLOGY, 0, 0),
+                              .type = RESP_GET_TOPOLOGY};
+    if (what == SOCKET_CONNECTED) {
+        tcp_send(world, refresh->on.socket, id, &message);
+        return;
+    }
+    if (!tcp_receive(world, refresh->on.socket, id, &message))
+        return;
+    tcp_close(world, refresh->on.socket, id);
+    refresh->on = (struct connector){0};
+    refresh->node = message.address.master;
+    refresh->state = ENDPOINT_PROBING;
+    lettuce_timer_set(world, id, index, 0);
+    probe_start(world, id, index, message.address.master);
+    for (uint32_t i = 0; i < message.payload_bytes / sizeof(uint32_t); i++)
+        probe_start(world, id, index, ((const uint32_t *)payload_of(world, &message))[i]);
+}
+
+static bool is_probe_of(const struct lettuce_endpoint *endpoint, uint32_t refresh)
+{
+    return endpoint->target != 0 && endpoint->role == ENDPOINT_PROBE &&
+           endpoint->refresh == refresh && endpoint->state != ENDPOINT_CLOSED;
+}
+
+/* Returns the probe that has reached this node, or any node if it is 0. Returns 0 if none has. */
+static uint32_t probe_find(const struct world *world, uint32_t id, uint32_t refresh, uint32_t node)
+{
+    for (uint32_t index = 1; index <= lettuce_of(world, id)->endpoints.used; index++) {
+        const struct lettuce_endpoint *probe = lettuce_endpoint_at(world, id, index);
+        if (is_probe_of(probe, refresh) && probe->state == ENDPOINT_ACTIVE &&
+            (node == 0 || probe->node == node))
+            return index;
+    }
+    return 0;
+}
+
+/* MasterReplicaConnectionProvider.setKnownNodes keeps only the nodes that have responded. */
+static void refresh_apply(struct world *world, uint32_t id, uint32_t index)
+{
+    const uint32_t target = lettuce_endpoint_at(world, id, index)->target;
+    const uint32_t master = lettuce_endpoint_at(world, id, index)->node;
+    const uint32_t current = lettuce_find(world, id, target, ENDPOINT_COMMANDS, 0);
+    const uint32_t probe = master != 0 ? probe_find(world, id, index, master) : 0;
+    if (current == 0 || probe_find(world, id, index, 0) == 0)
+        return;
+    struct lettuce_endpoint *commands = lettuce_endpoint_at(world, id, current);
+    const bool has_connection = commands->state != ENDPOINT_NO_MASTER && commands->node != 0;
+    if (probe != 0 && has_connection && commands->node == master)
+        return;
+    /* The commands for a node that is gone fail, and are not sent to the new master. */
+    if (has_connection && probe_find(world, id, index, commands->node) != 0)
+        commands->is_retired = 1;
+    else
+        lettuce_close(world, id, current, REFUSED_BROKEN);
+    const uint32_t next =
+        probe != 0 ? probe : lettuce_create(world, id, target, ENDPOINT_COMMANDS, master);
+    if (next == 0)
+        return; /* The region is full, so the world stops. */
+    commands = lettuce_endpoint_at(world, id, next);
+    commands->role = ENDPOINT_COMMANDS;
+    if (probe == 0)
+        commands->state = ENDPOINT_NO_MASTER;
+    sentinels_connect(world, id, target);
+}
+
+void lettuce_refresh_settle(struct world *world, uint32_t id, uint32_t index)
+{
+    for (uint32_t i = 1; i <= lettuce_of(world, id)->endpoints.used; i++) {
+        const struct lettuce_endpoint *probe = lettuce_endpoint_at(world, id, i);
+        if (is_probe_of(probe, index) && probe->state != ENDPOINT_ACTIVE)
+            return;
+    }
+    refresh_apply(world, id, index);
+    for (uint32_t i = 1; i <= lettuce_of(world, id)->endpoints.used; i++)
+        if (is_probe_of(lettuce_endpoint_at(world, id, i), index))
+            lettuce_close(world, id, i, 0);
+    lettuce_close(world, id, index, 0);
+}

@@ -1,0 +1,155 @@
+/*
+ * What the files of the Lettuce client share.
+ *
+ * Socket events and timers only record what has happened.  lettuce_next does the work, because it
+ * runs only while the process does, and because one event can end many calls.
+ */
+#ifndef SIM_OUTBOUND_LETTUCE_STATE_H
+#define SIM_OUTBOUND_LETTUCE_STATE_H
+
+#include "sim/outbound/lettuce.h"
+#include "sim/outbound/state.h"
+
+#define LETTUCE_COOKIE_BIT (1ull << 33) /* The lower half of such a cookie is an endpoint. */
+
+struct lettuce {
+    struct rows endpoints;
+    uint64_t settings[LETTUCE_PARAMETERS];
+    uint64_t keepalive[KEEPALIVE_OPTIONS];
+    uint64_t adaptive_timeout_ns; /* The minimum interval between adaptive refreshes. */
+    uint64_t timeout_ns;          /* The command timeout of the routes' targets. */
+};
+
+enum endpoint_role {
+    ENDPOINT_COMMANDS,
+    ENDPOINT_PIPELINE,        /* It carries one pipeline, and closes when that call has ended. */
+    ENDPOINT_SENTINEL_EVENTS, /* read-from=upstream subscribes to the Sentinel `node`. */
+    ENDPOINT_REFRESH,         /* It asks a Sentinel for all nodes, and then waits for its probes. */
+    ENDPOINT_PROBE,           /* It tests for its `refresh` whether `node` responds. */
+    ENDPOINT_SLOT_LOOKUP      /* It reloads the slot map, and holds commands until there is one. */
+};
+
+enum endpoint_state {
+    ENDPOINT_WAITING = 1, /* It has no socket, and its timer starts the next attempt. */
+    ENDPOINT_CONNECTING,
+    ENDPOINT_HANDSHAKING,
+    ENDPOINT_ACTIVE,
+    ENDPOINT_PROBING,   /* A refresh has the Sentinel's reply, and `node` is the master in it. */
+    ENDPOINT_NO_MASTER, /* The master failed its last probe, so commands are rejected. */
+    ENDPOINT_CLOSED     /* Its remaining calls fail with `why`, and then it is freed. */
+};
+
+/* A logical connection, which outlives its sockets, like Lettuce's DefaultEndpoint. */
+struct lettuce_endpoint {
+    uint64_t created_ns; /* A free row keeps its link here, and is zero otherwise. */
+    uint32_t target;
+    uint32_t node; /* A fixed address, or 0 for the one that the target's names lead to. */
+    uint32_t last; /* The component that it was last connected to, or 0 if there was none. */
+    uint32_t attempts;
+    uint32_t refresh; /* The endpoint that a probe belongs to. */
+    struct connector on;
+    struct discovery sentinels;
+    struct row_list buffered, in_flight;
+    uint32_t sent, received; /* These count the commands and the replies on this socket. */
+    uint8_t role;            /* enum endpoint_role */
+    uint8_t state;           /* enum endpoint_state */
+    uint8_t why;             /* enum refusal */
+    uint8_t is_retired;      /* It takes no new commands, and closes after the last reply. */
+    uint8_t is_due;          /* Its timer has fired. */
+    uint8_t is_readable;
+    uint8_t has_ended; /* The socket has been closed by the peer, or has failed. */
+    uint8_t was_reset; /* It has failed, so the oldest command in flight gets the exception. */
+    event_id timer;
+    uint64_t quiet_until_ns; /* There is no adaptive refresh before this time. */
+};
+
+static inline struct lettuce *lettuce_of(const struct world *world, uint32_t id)
+{
+    return arena_at(&world->region, calls_of(world, id)->lettuce);
+}
+
+static inline struct lettuce_endpoint *lettuce_endpoint_at(const struct world *world, uint32_t id,
+                                                           uint32_t index)
+{
+    return rows_at(&world->region, &lettuce_of(world, id)->endpoints,
+                   sizeof(struct lettuce_endpoint), index);
+}
+
+static inline bool endpoint_has_commands(const struct lettuce_endpoint *endpoint)
+{
+    return endpoint->role == ENDPOINT_COMMANDS || endpoint->role == ENDPOINT_PIPELINE;
+}
+
+/* Until the shared connection exists, Spring Data Redis lets one thread at a time try to connect.
+ * The others wait for its lock without a timeout, and then each makes an attempt of its own.  With
+ * a cluster, that attempt loads the slot map. */
+static inline bool endpoint_awaits_first_connection(const struct lettuce_endpoint *endpoint)
+{
+    return endpoint->last == 0 && endpoint->node == 0 && endpoint->state != ENDPOINT_CLOSED &&
+           (endpoint->role == ENDPOINT_COMMANDS || endpoint->role == ENDPOINT_SLOT_LOOKUP);
+}
+
+/* A route's target also carries locks, which stay in the pool as Redisson's do. */
+static inline bool lettuce_carries(const struct call_target *target, const struct outgoing_call *c)
+{
+    return target->settings.lettuce &&
+           (target->is_reserved || call_has(c, CALL_SHARED | CALL_HEALTH));
+}
+
+/* lettuce.c */
+/* `timeout_ns` is the command timeout of the routes' targets, or 0 for Lettuce's default.  A
+ * setting that a connection depends on replaces it. */
+void lettuce_configure(struct world *world, uint32_t id, struct redis_client_rows rows,
+                       uint64_t timeout_ns);
+/* Decides whether Lettuce carries the commands for a route's target. */
+void lettuce_target_update(struct world *world, uint32_t id, struct call_target *target);
+void lettuce_submit(struct world *world, uint32_t id, uint32_t call);
+/* Forgets a call that has timed out or was cancelled.  Its reply will be discarded. */
+void lettuce_withdraw(struct world *world, uint32_t id, uint32_t call);
+bool lettuce_next(struct world *world, uint32_t id, struct call_result *result);
+/* Retires the endpoints of a target, or of all targets if it is 0. */
+void lettuce_retire(struct world *world, uint32_t id, uint32_t target);
+void lettuce_gone(struct world *world, uint32_t id);
+void lettuce_removed(struct world *world, uint32_t id);
+
+/* lettuce_connection.c */
+/* Returns the open endpoint, or 0.  A `node` of 0 matches any node. */
+uint32_t lettuce_find(const struct world *world, uint32_t id, uint32_t target,
+                      enum endpoint_role role, uint32_t node);
+/* Returns a waiting endpoint without a timer, or 0 if the region is full. */
+uint32_t lettuce_create(struct world *world, uint32_t id, uint32_t target, enum endpoint_role role,
+                        uint32_t node);
+/* Replaces the endpoint's timer.  A delay of 0 only cancels it. */
+void lettuce_timer_set(struct world *world, uint32_t id, uint32_t index, uint64_t delay_ns);
+void lettuce_timer_fired(struct world *world, uint32_t id, uint32_t index);
+/* How long an attempt waits for a TCP connection. */
+uint64_t lettuce_connect_timeout(const struct world *world, uint32_t id, uint32_t target);
+void lettuce_connect(struct world *world, uint32_t id, uint32_t index);
+/* Gives up the socket.  The endpoint reconnects, unless it has never been connected. */
+void lettuce_disconnect(struct world *world, uint32_t id, uint32_t index);
+/* An attempt to connect has failed, and the endpoint has never been connected. */
+void lettuce_first_attempt_fail(struct world *world, uint32_t id, uint32_t index);
+void lettuce_close(struct world *world, uint32_t id, uint32_t index, unsigned why);
+void lettuce_socket(struct world *world, uint32_t id, uint32_t index, uint32_t socket,
+                    enum socket_event what);
+/* Handles the timer and the reply to the handshake. */
+void lettuce_maintain(struct world *world, uint32_t id, uint32_t index);
+
+/* lettuce_topology.c */
+/* Returns the endpoint for a call, which is created at first use, or 0 if the region is full. */
+uint32_t lettuce_route(struct world *world, uint32_t id, struct outgoing_call *c);
+void lettuce_adaptive_refresh(struct world *world, uint32_t id, uint32_t target);
+void lettuce_slots_due(struct world *world, uint32_t id, uint32_t index);
+void lettuce_slots_news(struct world *world, uint32_t id, uint32_t target, enum slot_news news);
+
+/* lettuce_sentinel.c */
+void lettuce_activated(struct world *world, uint32_t id, uint32_t index);
+void lettuce_sentinel_event(struct world *world, uint32_t id, uint32_t target,
+                            const struct message *event);
+/* Handles an event on the socket of a refresh, which leads to a Sentinel. */
+void lettuce_refresh_socket(struct world *world, uint32_t id, uint32_t index,
+                            enum socket_event what);
+/* Applies the result of a refresh, unless one of its probes is still connecting. */
+void lettuce_refresh_settle(struct world *world, uint32_t id, uint32_t index);
+
+#endif

@@ -1,0 +1,96 @@
+/*
+ * Which node Lettuce sends a command to.
+ *
+ * By default it asks the Sentinels only when it connects (TRUTH lettuce.sentinel-silent), and it
+ * never reloads a cluster's slot map (TRUTH lettuce.cluster-stale).
+ */
+#include "sim/outbound/lettuce_state.h"
+
+/* --- Redis Cluster ---------------------------------------------------------------------------- */
+
+static void slots_reload(struct world *world, uint32_t id, uint32_t index)
+{
+    struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
+    uint32_t target = endpoint->target;
+    if (endpoint->state == ENDPOINT_CONNECTING)
+        return;
+    endpoint->state = ENDPOINT_CONNECTING;
+    lettuce_timer_set(world, id, index, lettuce_connect_timeout(world, id, target));
+    call_cluster_refresh(world, id, target);
+    /* A map that has just been loaded is not requested again. */
+    if (call_target_at(world, id, target)->slots.socket == 0)
+        lettuce_slots_news(world, id, target, SLOTS_NOBODY);
+}
+
+void lettuce_slots_due(struct world *world, uint32_t id, uint32_t index)
+{
+    struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
+    uint32_t target = endpoint->target;
+    if (endpoint->state == ENDPOINT_WAITING) {
+        slots_reload(world, id, index);
+        return;
+    }
+    lettuce_timer_set(world, id, index, lettuce_connect_timeout(world, id, target));
+    call_cluster_silent(world, id, target);
+    if (call_target_at(world, id, target)->slots.socket == 0)
+        lettuce_slots_news(world, id, target, SLOTS_NOBODY);
+}
+
+void lettuce_slots_news(struct world *world, uint32_t id, uint32_t target, enum slot_news news)
+{
+    uint32_t index = lettuce_find(world, id, target, ENDPOINT_SLOT_LOOKUP, 0);
+    if (index == 0 || news == SLOTS_AWAITED)
+        return;
+    if (call_target_at(world, id, target)->slots.ranges.count == 0) {
+        lettuce_first_attempt_fail(world, id, index);
+        return;
+    }
+    struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);
+    uint64_t period_ns = lettuce_of(world, id)->settings[LETTUCE_REFRESH_PERIOD];
+    endpoint->state = ENDPOINT_WAITING;
+    lettuce_timer_set(
+        world, id, index,
+        period_ns == 0 ? 0 : period_ns - (world->now_ns - endpoint->created_ns) % period_ns);
+    for (uint32_t call; (call = lettuce_endpoint_at(world, id, index)->buffered.first) != 0;) {
+        lettuce_withdraw(world, id, call);
+        lettuce_submit(world, id, call);
+    }
+}
+
+/* TRUTH lettuce.cluster-adaptive */
+void lettuce_adaptive_refresh(struct world *world, uint32_t id, uint32_t target)
+{
+    uint32_t index = lettuce_find(world, id, target, ENDPOINT_SLOT_LOOKUP, 0);
+    if (index == 0 || lettuce_of(world, id)->settings[LETTUCE_REFRESH_ADAPTIVE] == 0 ||
+        world->now_ns < lettuce_endpoint_at(world, id, index)->quiet_until_ns)
+        return;
+    lettuce_endpoint_at(world, id, index)->quiet_until_ns =
+        world->now_ns + lettuce_of(world, id)->adaptive_timeout_ns;
+    slots_reload(world, id, index);
+}
+
+/* --- routing ---------------------------------------------------------------------------------- */
+
+uint32_t lettuce_route(struct world *world, uint32_t id, struct outgoing_call *c)
+{
+    const uint32_t target = c->request.target;
+    const struct call_target *to = call_target_at(world, id, target);
+    uint32_t index, node = 0;
+    if (call_has(c, CALL_PIPELINED)) { /* TRUTH lettuce.pipeline */
+        if ((index = lettuce_create(world, id, target, ENDPOINT_PIPELINE, 0)) != 0)
+            lettuce_connect(world, id, index);
+        return index;
+    }
+    if (to->settings.lookup == LOOKUP_CLUSTER) {
+        index = lettuce_find(world, id, target, ENDPOINT_SLOT_LOOKUP, 0);
+        if (index == 0 && (index = lettuce_create(world, id, target, ENDPOINT_SLOT_LOOKUP, 0)) != 0)
+            slots_reload(world, id, index);
+        node = c->node != 0 ? c->node : call_cluster_node(world, to, c);
+        if (node == 0)
+            return index;
+    }
+    index = lettuce_find(world, id, target, ENDPOINT_COMMANDS, node);
+    if (index == 0 && (index = lettuce_create(world, id, target, ENDPOINT_COMMANDS, node)) != 0)
+        lettuce_connect(world, id, index);
+    return index;
+}

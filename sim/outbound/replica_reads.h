@@ -1,0 +1,32 @@
+/*
+ * Redisson's readMode: reads go to the replicas in turn, and to the master only if there is none.
+ *
+ * The client scans the topology at a fixed interval, so it keeps using a replica that has failed
+ * until the Sentinels or the cluster report the failure.
+ */
+#ifndef SIM_OUTBOUND_REPLICA_READS_H
+#define SIM_OUTBOUND_REPLICA_READS_H
+
+#include "sim/outbound/state.h"
+
+#define SCAN_COOKIE_BIT (1ull << 34) /* The lower half of such a cookie is a target. */
+
+/* The choices of readMode=. */
+enum read_mode { READ_MODE_MASTER, READ_MODE_SLAVE, READ_MODE_MASTER_SLAVE };
+
+/* Starts scanning if necessary.  Returns false while calls have to wait for the first scan. */
+bool replicas_are_known(struct world *world, uint32_t id, uint32_t target);
+/* Returns the replica for the next attempt of this call, or 0 if it goes to the master. */
+uint32_t replica_choose_for_read(struct world *world, uint32_t id, const struct call_target *target,
+                                 const struct outgoing_call *call);
+/* `index` is that of the target. */
+void replica_scan_on_timer(struct world *world, uint32_t id, uint32_t index, bool stopped);
+void replica_scan_on_socket_event(struct world *world, uint32_t id, uint32_t index, uint32_t socket,
+                                  enum socket_event what);
+/* Forgets the replicas.  A process that has ended has no socket left, so it does not close one. */
+void replica_scan_stop(struct world *world, uint32_t id, struct call_target *target,
+                       bool closes_socket);
+/* Sends READONLY, without which a replica of a cluster redirects every read to its master. */
+void replica_reads_enable(struct world *world, uint32_t id, uint32_t socket);
+
+#endif

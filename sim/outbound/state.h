@@ -1,0 +1,163 @@
+/* What the files of sim/outbound share.  A function with a `result` returns true if it has filled
+ * it.
+ */
+#ifndef SIM_OUTBOUND_STATE_H
+#define SIM_OUTBOUND_STATE_H
+
+#include "sim/outbound/target.h"
+#include "sim/engine/hot.h"
+#include "sim/ledger/ledger.h"
+#include "sim/net/bus_message.h"
+
+enum attempt_state {
+    ATTEMPT_GATED = 1, /* It waits in sim/resilience. */
+    ATTEMPT_RESENDING, /* It waits for Redisson's retryDelay. */
+    ATTEMPT_QUEUED,
+    ATTEMPT_CONNECTED, /* `carrier` is a connection, which may still be opening. */
+    ATTEMPT_IN_POOL,   /* `carrier` is a transaction of sim/pool. */
+    ATTEMPT_DELEGATED,
+    ATTEMPT_ORPHANED, /* Its connection has closed, but Redisson waits for the timeout. */
+    ATTEMPT_BUFFERED, /* `carrier` is an endpoint of Lettuce, which has not sent the command. */
+    ATTEMPT_IN_FLIGHT /* That endpoint has sent it. */
+};
+
+struct outgoing_call {
+    uint32_t before, after; /* In its target's queue, or among the readable subscriptions. */
+    uint32_t carrier;
+    uint32_t cure; /* Its call in sim/resilience, or 0. */
+    uint32_t node; /* Of a cluster, or 0 until it is known. */
+    uint8_t state; /* enum attempt_state */
+    uint8_t redirects;
+    uint8_t expired : 1; /* The attempt's timer has fired. */
+    uint8_t resends : 7; /* By Redisson, within this attempt. */
+    uint8_t is_readable;
+    uint32_t retries;
+    /* Its position among the commands on a shared connection.  In a queue, it is its position from
+     * 1 once it is assigned to a node_pool, and otherwise 0. */
+    uint32_t sequence;
+    event_id timer;
+    uint64_t write; /* The attempt's number in the ledger, or 0. */
+    struct call_request request;
+};
+
+static inline struct outgoing_call *outgoing_at(const struct world *world, uint32_t id,
+                                                uint32_t call)
+{
+    return rows_at(&world->region, &calls_of(world, id)->calls, sizeof(struct outgoing_call), call);
+}
+
+static inline struct row_links outgoing_links(const struct world *world, uint32_t id)
+{
+    return ROW_LINKS(struct outgoing_call, before, outgoing_at(world, id, 1));
+}
+
+static inline bool call_has(const struct outgoing_call *call, unsigned flags)
+{
+    return (call->request.flags & flags) != 0;
+}
+
+/* The caller keeps a post alive, because it outlives the call. */
+static inline bool call_owns_payload(const struct outgoing_call *c)
+{
+    return c->request.message.payload != 0 && post_of(&c->request.message) == 0;
+}
+
+/* call.c */
+void call_enqueue(struct world *world, uint32_t id, uint32_t call);
+/* Starts the attempt's timeout, unless it is running or has expired. */
+void call_timer_ensure(struct world *world, uint32_t id, uint32_t call);
+/* Sends an attempt that Lettuce has given back, with the target's current settings. */
+void call_dispatch_again(struct world *world, uint32_t id, uint32_t call);
+/* As call_finish, for a result whose `to`, `write` and `response` are already filled in. */
+bool call_complete(struct world *world, uint32_t id, uint32_t call, unsigned why,
+                   struct call_result *result);
+
+/* request.c */
+/* Numbers the attempt's write, and draws the key of a generated request. */
+void request_prepare(struct world *world, uint32_t id, struct outgoing_call *call,
+                     const struct call_target *target);
+bool request_send(struct world *world, uint32_t id, uint32_t index, struct call_result *result);
+/* Sends a prepared command on a shared connection. */
+void request_send_redis(struct world *world, uint32_t id, const struct outgoing_call *call,
+                        struct call_target *target, const struct connector *on);
+void request_send_sql(struct world *world, uint32_t id, uint32_t call);
+
+/* connection.c */
+void call_connection_open(struct world *world, uint32_t id, uint32_t call);
+/* Lends an idle connection, which the caller has taken from the idle list. */
+bool call_connection_lend(struct world *world, uint32_t id, uint32_t index, uint32_t call,
+                          struct call_result *result);
+void call_connection_release(struct world *world, uint32_t id, uint32_t index, bool closes);
+void call_connection_close(struct world *world, uint32_t id, uint32_t index);
+bool call_connection_time_out(struct world *world, uint32_t id, uint32_t index,
+                              struct call_result *result);
+/* Records the reply to a write, and returns the write's number if it was acknowledged. */
+uint64_t call_write_answered(struct world *world, uint32_t id, const struct outgoing_call *call,
+                             uint64_t write, const struct call_result *result);
+bool call_subscription_next(struct world *world, uint32_t id, struct call_result *result);
+
+static inline struct row_links call_connection_links(const struct world *world, uint32_t id)
+{
+    return ROW_LINKS(struct call_connection, next, call_connection_at(world, id, 1));
+}
+
+/* pipeline.c, for a call with CALL_PIPELINED */
+/* Sends the unsent commands until the socket is full, in which case SOCKET_WRITABLE follows. */
+void pipeline_send(struct world *world, uint32_t id, const struct outgoing_call *call,
+                   uint32_t socket);
+/* Takes the reply in `result`.  After the last one it returns true, and `result` has the reply that
+ * decides the attempt. */
+bool pipeline_receive(struct world *world, uint32_t id, const struct outgoing_call *call,
+                      uint32_t from, struct call_result *result);
+/* Both end the unanswered writes.  After a rewind only those are sent again, and otherwise all. */
+void pipeline_rewind(struct world *world, const struct outgoing_call *call,
+                     enum ledger_outcome outcome);
+void pipeline_reset(struct world *world, const struct outgoing_call *call,
+                    enum ledger_outcome outcome);
+/* Returns the last acknowledged write, or 0. */
+uint64_t pipeline_free(struct world *world, const struct outgoing_call *call);
+uint32_t pipeline_payloads(const struct world *world, const struct outgoing_call *call);
+
+/* Records in the ledger that an attempt has failed. */
+static inline void call_writes_failed(struct world *world, const struct outgoing_call *call,
+                                      unsigned why)
+{
+    const enum ledger_outcome outcome =
+        why == REFUSED_TIMED_OUT ? LEDGER_TIMED_OUT : LEDGER_REFUSED;
+    if (call->write != 0)
+        ledger_end(world, call->write, outcome);
+    else if (call_has(call, CALL_PIPELINED))
+        pipeline_reset(world, call, outcome);
+}
+
+/* cluster.c */
+#define SLOTS_COOKIE_BIT (1ull << 32) /* The lower half of such a cookie is a target. */
+uint32_t call_slot(const struct outgoing_call *call);
+uint32_t call_cluster_node(const struct world *world, const struct call_target *target,
+                           const struct outgoing_call *call);
+/* Creates the node's pool if necessary.  Returns NULL if the region is full. */
+struct node_pool *call_node_pool(struct world *world, struct call_target *target, uint32_t node);
+/* Counts the connections to a node.  Node 0 is the master that the Sentinels name. */
+uint32_t call_node_connections(const struct world *world, const struct call_target *target,
+                               uint32_t node);
+void call_cluster_dequeue(struct world *world, uint32_t id, struct call_target *target,
+                          uint32_t call);
+void call_cluster_dispatch(struct world *world, uint32_t id, uint32_t index);
+void call_cluster_refresh(struct world *world, uint32_t id, uint32_t index);
+void call_cluster_silent(struct world *world, uint32_t id, uint32_t index);
+void call_cluster_socket(struct world *world, uint32_t id, uint32_t index, uint32_t socket,
+                         enum socket_event what);
+/* Returns true if the call follows a MOVED to another node. */
+bool call_cluster_redirect(struct world *world, uint32_t id, uint32_t call,
+                           const struct message *response, unsigned why);
+
+static inline void call_dequeue(struct world *world, uint32_t id, struct call_target *target,
+                                uint32_t call)
+{
+    if (outgoing_at(world, id, call)->sequence != 0)
+        call_cluster_dequeue(world, id, target, call);
+    row_list_take_out(outgoing_links(world, id), &target->queue, call);
+    target->queued--;
+}
+
+#endif

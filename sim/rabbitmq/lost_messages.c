@@ -1,0 +1,42 @@
+/*
+ * Messages whose last copies were on destroyed disks.
+ *
+ * Brokers drop what a crash takes at once, but notice a new disk only later.  A message is missing
+ * if it has no other copy, for example in a replica, a socket or a worker.
+ */
+#include "sim/ledger/loss_scan.h"
+#include "sim/rabbitmq/message_tracking.h"
+
+struct destroyed_copies {
+    const struct world *world;
+    struct loss_scan *scan;
+    uint32_t member;
+    struct write_counter counter;
+};
+
+void count_destroyed_message_copy(struct destroyed_copies *copies, uint64_t write)
+{
+    unsigned state = track_keeper.fate(copies->world, copies->member, write).state;
+    if (state != WRITE_THERE && state != WRITE_AWAY)
+        return;
+    uint32_t away;
+    uint32_t all = track_copies(copies->world, write, &away);
+    if (write_counter_count_copy_of_write(&copies->counter, write, all == 1) == all)
+        loss_scan_record_missing_write(copies->scan, write, LOST_DISK);
+}
+
+void find_messages_with_all_copies_destroyed(const struct world *world, uint32_t member,
+                                             struct loss_scan *scan)
+{
+    /* An initializer would clear the counters on every read, although they are rarely used. */
+    struct destroyed_copies copies;
+    copies.world = world;
+    copies.scan = scan;
+    copies.member = member;
+    write_counter_init(&copies.counter);
+    do {
+        for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
+            if (component_kind(world, id)->list_destroyed != NULL)
+                component_kind(world, id)->list_destroyed(world, id, &copies);
+    } while (write_counter_start_next_pass(&copies.counter));
+}

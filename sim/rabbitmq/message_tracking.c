@@ -1,0 +1,499 @@
+/* Copies of messages, counted; the order in which those of one key were done. */
+#include "sim/rabbitmq/message_tracking.h"
+
+#include "sim/engine/hot.h"
+#include "sim/engine/row_list.h"
+#include "sim/ledger/events.h"
+
+#define ORDERS_FIRST 64u
+
+struct tracked {
+    uint64_t since_ns; /* it was taken then; without a copy: the last one went then */
+    uint16_t copies;
+    uint16_t member; /* that took it first; 0: it is no message, or nobody took it */
+    uint8_t done;
+    uint8_t cause; /* of its last copy's end */
+    uint16_t away; /* copies whose holder does not answer for them */
+};
+
+/* The last write of a key that was done in a group. */
+struct order {
+    uint64_t key; /* the writer's place above 40 bits of the key; 0: free */
+    uint32_t write, group;
+};
+
+/* What is in a socket, in its order. */
+struct wire {
+    struct row_list queue;
+    uint32_t over;  /* 1: the reading end is gone */
+    uint32_t cause; /* enum ledger_cause of what is lost then */
+};
+struct transit {
+    uint32_t next;
+    uint32_t write;
+};
+
+struct track_root {
+    uint64_t first; /* write of the first row */
+    struct vector rows;
+    struct vector wires; /* by socket, one for each way */
+    struct vector transits;
+    uint32_t free; /* transits that are not used */
+    uint32_t order_count, order_limit;
+    ref orders; /* struct order[order_limit] */
+    uint32_t unused;
+    struct vector commands;
+    struct vector groups; /* struct vector of uint64_t: a bit for each write that the group did */
+};
+
+static struct track_root *root_of(const struct world *world)
+{
+    return world->messages.count == 0 ? NULL : arena_at(&world->region, world->messages.at);
+}
+
+static struct tracked *row_of(const struct world *world, uint64_t write)
+{
+    const struct track_root *root = root_of(world);
+    if (root == NULL || write - root->first >= root->rows.count)
+        return NULL;
+    return (struct tracked *)arena_at(&world->region, root->rows.at) + (write - root->first);
+}
+
+static struct track_root *root_need(struct world *world)
+{
+    struct track_root *root = root_of(world);
+    return root != NULL ? root : vector_push(&world->region, &world->messages, sizeof *root);
+}
+
+struct vector *track_commands(const struct world *world)
+{
+    return &root_of(world)->commands;
+}
+
+struct vector *track_commands_need(struct world *world)
+{
+    struct track_root *root = root_need(world);
+    return root == NULL ? NULL : &root->commands;
+}
+
+/* An earlier write than the first may come late: then the rows move up. */
+COLD static void rows_begin(struct world *world, struct track_root *root, uint64_t write)
+{
+    struct vector before = root->rows;
+    uint64_t first = root->first;
+    root->rows = (struct vector){0};
+    root->first = write;
+    for (uint64_t i = write; i < first + before.count && !world->region.full; i++) {
+        struct tracked *row = vector_push(&world->region, &root->rows, sizeof *row);
+        if (row != NULL && i >= first)
+            *row = *(struct tracked *)vector_at(&world->region, &before, (uint32_t)(i - first));
+    }
+    vector_clear(&world->region, &before);
+}
+
+static struct tracked *row_need(struct world *world, uint64_t write)
+{
+    struct track_root *root = root_need(world);
+    if (root == NULL)
+        return NULL;
+    if (root->first == 0)
+        root->first = write;
+    else if (write < root->first)
+        rows_begin(world, root, write);
+    while (root->first + root->rows.count <= write)
+        if (vector_push(&world->region, &root->rows, sizeof(struct tracked)) == NULL)
+            return NULL;
+    return row_of(world, write);
+}
+
+/* --- what became of it ------------------------------------------------------------------------ */
+
+static struct ledger_fate fate_of(const struct tracked *row)
+{
+    if (row == NULL || row->member == 0)
+        return (struct ledger_fate){.state = WRITE_UNKNOWN};
+    if (row->done != 0)
+        return (struct ledger_fate){.state = WRITE_DONE};
+    if (row->copies == 0)
+        return (struct ledger_fate){.state = WRITE_GONE, .cause = row->cause};
+    return (struct ledger_fate){.state = row->away == row->copies ? WRITE_AWAY : WRITE_THERE};
+}
+
+static inline void change(struct world *world, uint64_t write, const struct tracked *row,
+                          struct ledger_fate was)
+{
+    const struct ledger_fate is = fate_of(row);
+    if (was.state != is.state || was.cause != is.cause)
+        ledger_changed(world, row->member, write, was, is);
+    if (world->table_events != 0)
+        events_changed(world, write, is.state != WRITE_GONE && is.state != WRITE_UNKNOWN, false);
+}
+
+void track_publish(struct world *world, uint32_t broker, uint64_t write)
+{
+    struct tracked *row = row_need(world, write);
+    if (row == NULL)
+        return;
+    const struct ledger_fate was = fate_of(row);
+    bool again = row->member != 0;
+    if (!again) {
+        row->member = (uint16_t)ledger_member(world, broker);
+        row->since_ns = world->now_ns;
+    }
+    row->copies++;
+    ledger_taken(world, row->member, write, (uint32_t)write);
+    if (again)
+        ledger_twice(world, row->member, write);
+    change(world, write, row, was);
+}
+
+void track_copy(struct world *world, uint64_t write)
+{
+    struct tracked *row = row_of(world, write);
+    if (row == NULL)
+        return;
+    if (row->copies > row->away) { /* it was there already */
+        row->copies++;
+        return;
+    }
+    const struct ledger_fate was = fate_of(row);
+    row->copies++;
+    change(world, write, row, was);
+}
+
+void track_drop(struct world *world, uint64_t write, enum ledger_cause cause)
+{
+    struct tracked *row = row_of(world, write);
+    if (row == NULL || row->copies == 0)
+        return;
+    if (row->copies > row->away + 1) { /* it stays there */
+        row->copies--;
+        return;
+    }
+    const struct ledger_fate was = fate_of(row);
+    if (--row->copies == 0) {
+        row->cause = (uint8_t)cause;
+        row->since_ns = world->now_ns;
+    }
+    change(world, write, row, was);
+}
+
+void track_append(struct world *world, uint32_t log, uint64_t write, bool again)
+{
+    const struct tracked *row = row_of(world, write);
+    if (row == NULL || row->member == 0 || again)
+        track_publish(world, log, write);
+    else
+        track_copy(world, write);
+}
+
+void track_replica(struct world *world, uint64_t write, int copies, int away,
+                   enum ledger_cause cause)
+{
+    struct tracked *row = row_of(world, write);
+    if (row == NULL)
+        return;
+    const struct ledger_fate was = fate_of(row);
+    row->copies = (uint16_t)(row->copies + copies);
+    row->away = (uint16_t)(row->away + away);
+    if (row->copies == 0) {
+        row->cause = (uint8_t)cause;
+        row->since_ns = world->now_ns;
+    }
+    change(world, write, row, was);
+}
+
+uint32_t track_copies(const struct world *world, uint64_t write, uint32_t *away)
+{
+    const struct tracked *row = row_of(world, write);
+    *away = row == NULL ? 0 : row->away;
+    return row == NULL ? 0 : row->copies;
+}
+
+uint64_t track_waits_since(const struct world *world, uint64_t write)
+{
+    const struct tracked *row = row_of(world, write);
+    return row == NULL || row->done != 0 || row->copies == 0 ? TIME_NEVER : row->since_ns;
+}
+
+/* --- done, and in which order ----------------------------------------------------------------- */
+
+static struct order *order_at(const struct world *world, const struct track_root *root, uint32_t i)
+{
+    return (struct order *)arena_at(&world->region, root->orders) + i;
+}
+
+/* The key's row, or the free one where it belongs. */
+static struct order *order_find(const struct world *world, const struct track_root *root,
+                                uint64_t key, uint32_t group)
+{
+    uint64_t mix = (key ^ (uint64_t)group << 20) * 0x9e3779b97f4a7c15ull;
+    uint32_t i = (uint32_t)(mix >> 32) & (root->order_limit - 1);
+    struct order *order;
+    while ((order = order_at(world, root, i))->key != 0 &&
+           (order->key != key || order->group != group))
+        i = (i + 1) & (root->order_limit - 1);
+    return order;
+}
+
+COLD static bool orders_grow(struct world *world, struct track_root *root)
+{
+    const struct track_root old = *root;
+    root->order_limit = old.order_limit == 0 ? ORDERS_FIRST : 2 * old.order_limit;
+    root->orders = arena_take(&world->region, root->order_limit * sizeof(struct order));
+    if (root->orders == 0) {
+        *root = old;
+        return false;
+    }
+    for (uint32_t i = 0; i < old.order_limit; i++) {
+        const struct order order = *order_at(world, &old, i);
+        if (order.key != 0)
+            *order_find(world, root, order.key, order.group) = order;
+    }
+    if (old.orders != 0)
+        arena_give(&world->region, old.orders, old.order_limit * sizeof(struct order));
+    return true;
+}
+
+/* Was a later one of the same key done before? */
+static bool is_late(struct world *world, uint64_t write, uint64_t key, uint32_t group)
+{
+    struct track_root *root = root_of(world);
+    if (2 * root->order_count >= root->order_limit && !orders_grow(world, root))
+        return false;
+    uint64_t id = (uint64_t)ledger_writer(world, write) << 40 | key;
+    struct order *order = order_find(world, root, id, group);
+    root->order_count += order->key == 0;
+    order->key = id;
+    order->group = group;
+    if (order->write > write)
+        return true;
+    order->write = (uint32_t)write;
+    return false;
+}
+
+/* False: the group did it before. */
+static bool group_notes(struct world *world, uint32_t group, uint64_t write)
+{
+    struct track_root *root = root_of(world);
+    while (root->groups.count < group)
+        if (vector_push(&world->region, &root->groups, sizeof(struct vector)) == NULL)
+            return true;
+    struct vector bits = *(struct vector *)vector_at(&world->region, &root->groups, group - 1);
+    if (!vector_reach(&world->region, &bits, write / 64, sizeof(uint64_t)))
+        return true;
+    *(struct vector *)vector_at(&world->region, &root->groups, group - 1) = bits;
+    uint64_t *word = vector_at(&world->region, &bits, (uint32_t)(write / 64));
+    uint64_t bit = 1ull << write % 64;
+    bool first = (*word & bit) == 0;
+    *word |= bit;
+    return first;
+}
+
+bool track_is_done_in(const struct world *world, uint32_t group, uint64_t write)
+{
+    const struct track_root *root = root_of(world);
+    if (root == NULL || group - 1 >= root->groups.count)
+        return false;
+    const struct vector *bits = vector_at(&world->region, &root->groups, group - 1);
+    const uint64_t *word =
+        write / 64 < bits->count ? vector_at(&world->region, bits, (uint32_t)(write / 64)) : NULL;
+    return word != NULL && (*word >> write % 64 & 1) != 0;
+}
+
+bool track_done_in(struct world *world, uint32_t group, uint64_t write, uint64_t key, bool keyed)
+{
+    struct tracked *row = row_of(world, write);
+    if (row == NULL)
+        return true;
+    if (!group_notes(world, group, write)) {
+        if (row->done < 2)
+            ledger_done(world, write, true, false);
+        row->done = 2;
+        return false;
+    }
+    const struct ledger_fate was = fate_of(row);
+    bool late = keyed && is_late(world, write, key, group);
+    if (row->done != 0) { /* by another group */
+        if (late)
+            ledger_late(world, write);
+        return true;
+    }
+    row->done = 1;
+    change(world, write, row, was);
+    ledger_done(world, write, false, late);
+    return true;
+}
+
+bool track_done(struct world *world, uint64_t write, uint64_t key, bool keyed)
+{
+    struct tracked *row = row_of(world, write);
+    if (row == NULL)
+        return true;
+    const struct ledger_fate was = fate_of(row);
+    uint8_t times = row->done;
+    bool late = times == 0 && keyed && is_late(world, write, key, 0);
+    row->done = (uint8_t)(times < 2 ? times + 1 : times);
+    change(world, write, row, was);
+    if (times < 2)
+        ledger_done(world, write, times == 1, late);
+    return times == 0;
+}
+
+/* --- on the way ------------------------------------------------------------------------------- */
+
+static struct wire *wire_of(const struct world *world, uint32_t socket, enum track_way way)
+{
+    const struct track_root *root = root_of(world);
+    uint32_t i = socket * TRACK_WAYS + (uint32_t)way;
+    return root == NULL || i >= root->wires.count
+               ? NULL
+               : vector_at_sized(&world->region, &root->wires, i, sizeof(struct wire));
+}
+
+static struct row_links transit_links(const struct world *world)
+{
+    return ROW_LINKS(struct transit, next, arena_at(&world->region, root_of(world)->transits.at));
+}
+
+static struct transit *transit_at(const struct world *world, uint32_t row)
+{
+    return (struct transit *)arena_at(&world->region, root_of(world)->transits.at) + (row - 1);
+}
+
+void track_open(struct world *world, uint32_t socket)
+{
+    struct track_root *root = root_need(world);
+    while (root != NULL && root->wires.count < (socket + 1) * TRACK_WAYS)
+        if (vector_push(&world->region, &root->wires, sizeof(struct wire)) == NULL)
+            return;
+    for (enum track_way way = TRACK_TO_BROKER; root != NULL && way < TRACK_WAYS; way++) {
+        wire_of(world, socket, way)->over = 0;
+        wire_of(world, socket, way)->cause = LOST_SOCKET;
+    }
+}
+
+void track_lose_as(struct world *world, uint32_t socket, enum track_way way,
+                   enum ledger_cause cause)
+{
+    struct wire *wire = wire_of(world, socket, way);
+    if (wire != NULL)
+        wire->cause = cause;
+}
+
+void track_put(struct world *world, uint32_t socket, enum track_way way, uint64_t write)
+{
+    struct wire *wire = wire_of(world, socket, way);
+    struct track_root *root = root_of(world);
+    if (wire == NULL || wire->over != 0) {
+        track_drop(world, write, wire == NULL ? LOST_SOCKET : (enum ledger_cause)wire->cause);
+        return;
+    }
+    uint32_t row = root->free;
+    if (row != 0)
+        root->free = *row_link(transit_links(world), row);
+    else if (vector_push(&world->region, &root->transits, sizeof(struct transit)) != NULL)
+        row = root->transits.count;
+    if (row == 0)
+        return; /* the region is full: the world stops */
+    *transit_at(world, row) = (struct transit){.write = (uint32_t)write};
+    row_queue_push(transit_links(world), &wire->queue, row);
+}
+
+static uint32_t wire_pop(struct world *world, struct wire *wire)
+{
+    struct track_root *root = root_of(world);
+    uint32_t row = row_queue_pop(transit_links(world), &wire->queue);
+    struct transit *transit = transit_at(world, row);
+    uint32_t write = transit->write;
+    *transit = (struct transit){.next = root->free};
+    root->free = row;
+    return write;
+}
+
+bool track_take(struct world *world, uint32_t socket, enum track_way way, uint64_t write)
+{
+    struct wire *wire = wire_of(world, socket, way);
+    if (wire == NULL || wire->queue.first == 0 ||
+        transit_at(world, wire->queue.first)->write != write)
+        return false;
+    wire_pop(world, wire);
+    if (world->table_events != 0 && way == TRACK_TO_BROKER)
+        events_changed(world, write, true, true);
+    return true;
+}
+
+void track_over(struct world *world, uint32_t socket, enum track_way way)
+{
+    struct wire *wire = wire_of(world, socket, way);
+    if (wire == NULL)
+        return;
+    wire->over = 1;
+    while (wire->queue.first != 0)
+        track_drop(world, wire_pop(world, wire), (enum ledger_cause)wire->cause);
+}
+
+/* --- what the ledger asks --------------------------------------------------------------------- */
+
+static struct ledger_fate keeper_fate(const struct world *world, uint32_t member, uint64_t write)
+{
+    const struct tracked *row = row_of(world, write);
+    return fate_of(row != NULL && row->member == member ? row : NULL);
+}
+
+static struct ledger_fate keeper_acked(struct world *world, uint32_t member, uint64_t write)
+{
+    return keeper_fate(world, member, write);
+}
+
+static uint64_t keeper_gone_ns(const struct world *world, uint32_t member, uint64_t write)
+{
+    const struct tracked *row = row_of(world, write);
+    return row != NULL && row->member == member && row->copies == 0 ? row->since_ns : 0;
+}
+
+/* The write's number serves as its place, since places in a queue do not last. */
+static uint32_t keeper_place(const struct world *world, uint32_t member, uint64_t write)
+{
+    const struct tracked *row = row_of(world, write);
+    return row != NULL && row->member == member ? (uint32_t)write : 0;
+}
+
+static uint32_t keeper_taker(const struct world *world, uint64_t place)
+{
+    const struct tracked *row = row_of(world, place);
+    return row == NULL ? 0 : row->member;
+}
+
+static bool keeper_takes_writes(const struct world *world, uint32_t id)
+{
+    return component_at(world, id)->up != 0;
+}
+
+/* What workers did, by who wrote it, is what the rows say. */
+static bool keeper_check(const struct world *world, uint32_t member, struct text *why)
+{
+    const struct track_root *root = root_of(world);
+    struct ledger_work counted = {0};
+    for (uint32_t i = 0; root != NULL && i < root->rows.count; i++) {
+        const struct tracked *row = vector_at(&world->region, &root->rows, i);
+        counted.done += row->done > 0;
+        counted.twice += row->done > 1;
+    }
+    const struct ledger_work kept = ledger_work_of_all(world);
+    (void)member;
+    return !ledger_differs(why, "messages: done", counted.done, kept.done) &&
+           !ledger_differs(why, "messages: done twice", counted.twice, kept.twice);
+}
+
+const struct ledger_keeper track_keeper = {
+    .fate = keeper_fate,
+    .acked = keeper_acked,
+    .gone_ns = keeper_gone_ns,
+    .place = keeper_place,
+    .taker = keeper_taker,
+    .takes_writes = keeper_takes_writes,
+    .check = keeper_check,
+    .find_missing = find_messages_with_all_copies_destroyed,
+    .forwards_writes = true,
+};

@@ -1,0 +1,57 @@
+/* Who gets an answer from a part, and what a client program says when there is none. */
+#include "sim/reachability.h"
+
+#include "sim/net/link.h"
+#include "sim/net/way.h"
+
+#define NO_ROUTE_NS  (3 * SECOND_NS)   /* a router asks three times who has the address */
+#define TIMED_OUT_NS (127 * SECOND_NS) /* connect(2): tcp_syn_retries 6 */
+#define SSH_PORT     22u
+
+/* From all others, one way at least: a connection needs both. */
+static bool is_cut_off(const struct world *world, uint32_t machine)
+{
+    bool others = false;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_MACHINE)) != 0;) {
+        if (id == machine)
+            continue;
+        others = true;
+        if (!way_is_cut(world, machine, id) && !way_is_cut(world, id, machine))
+            return false;
+    }
+    return others;
+}
+
+struct reach world_reach(const struct world *world, uint32_t id)
+{
+    const struct component *component = component_at(world, id);
+    if (component->machine == 0)
+        return (struct reach){REACH_ANSWERS, 0};
+    if (!component_at(world, component->machine)->up)
+        return (struct reach){REACH_NO_ROUTE, NO_ROUTE_NS};
+    if (is_cut_off(world, component->machine))
+        return (struct reach){REACH_TIMED_OUT, TIMED_OUT_NS};
+    if (!component->up)
+        return (struct reach){REACH_REFUSED, 0};
+    if (component->paused)
+        return (struct reach){REACH_SILENT, TIME_NEVER};
+    return (struct reach){REACH_ANSWERS, 0};
+}
+
+void reach_add(struct text *text, const struct world *world, uint32_t id, enum reach_end end)
+{
+    static const char *const reasons[] = {[REACH_NO_ROUTE] = "No route to host",
+                                          [REACH_TIMED_OUT] = "Connection timed out",
+                                          [REACH_REFUSED] = "Connection refused"};
+    const struct component *component = component_at(world, id);
+    bool redis = component->kind == KIND_STORE || component->kind == KIND_SENTINEL;
+    if (end == REACH_ANSWERS || end == REACH_SILENT)
+        return;
+    text_add(text, redis                             ? "Could not connect to Redis at "
+                   : component->kind == KIND_MACHINE ? "ssh: connect to host "
+                                                     : "nc: connect to ");
+    text_printf(text, "%s%s", component->name, redis ? ":" : " port ");
+    text_add_u64(text, component->kind == KIND_MACHINE ? SSH_PORT : component_port(world, id));
+    text_add(text, redis || component->kind == KIND_MACHINE ? ": " : " (tcp) failed: ");
+    text_printf(text, "%s\n", reasons[end]);
+}

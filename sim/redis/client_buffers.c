@@ -1,0 +1,44 @@
+/* Messages that a store put aside.  See client_buffers.h. */
+#include "sim/redis/client_buffers.h"
+
+#include "sim/engine/hot.h"
+#include "sim/net/resp.h"
+
+COLD bool letters_grow(struct world *world, struct letters *letters)
+{
+    uint32_t limit = letters->limit == 0 ? 4 : letters->limit * 2;
+    ref at = arena_grow(&world->region, letters->at, letters->limit * sizeof(struct letter),
+                        limit * sizeof(struct letter));
+    if (at == 0)
+        return false;
+    letters->at = at;
+    letters->limit = limit;
+    return true;
+}
+
+void letters_clear(struct world *world, struct letters *letters)
+{
+    for (uint32_t i = 0; i < letters->count; i++)
+        letter_take(world, letters, i);
+    letters->count = 0;
+}
+
+uint64_t letters_payloads(const struct world *world, const struct letters *letters)
+{
+    uint64_t count = 0;
+    for (uint32_t i = 0; i < letters->count; i++)
+        count += letter_at(world, letters, i)->message.payload != 0;
+    return count;
+}
+
+void letters_forget(struct world *world, struct letters *letters, uint32_t connection)
+{
+    for (uint32_t i = 0; i < letters->count; i++) {
+        struct letter *letter = letter_at(world, letters, i);
+        if (letter->connection != connection)
+            continue;
+        letter->connection = 0;
+        if (letter->link != 0) /* its master is another one now, or none */
+            letter->message.type = RESP_NONE;
+    }
+}

@@ -1,0 +1,59 @@
+/*
+ * Messages that a store put aside: what it read and has not run, what it answered and has not sent.
+ */
+#ifndef SIM_REDIS_CLIENT_BUFFERS_H
+#define SIM_REDIS_CLIENT_BUFFERS_H
+
+#include "sim/net/message.h"
+#include "sim/net/payload.h"
+
+/* A message and its connection (0: closed meanwhile). */
+struct letter {
+    uint32_t connection;
+    uint32_t link; /* 1: its master says it */
+    struct message message;
+};
+
+struct letters {
+    ref at;
+    uint32_t count, limit;
+    uint32_t unused;
+};
+
+static inline struct letter *letter_at(const struct world *world, const struct letters *letters,
+                                       uint32_t i)
+{
+    return (struct letter *)arena_at(&world->region, letters->at) + i;
+}
+bool letters_grow(struct world *world, struct letters *letters);
+/* Puts a message aside with its payload; false: the region is full. */
+static inline bool letter_push(struct world *world, struct letters *letters, uint32_t connection,
+                               bool link, const struct message *message)
+{
+    if (letters->count == letters->limit && !letters_grow(world, letters))
+        return false;
+    struct letter *letter = letter_at(world, letters, letters->count++);
+    letter->connection = connection;
+    letter->link = link;
+    letter->message = *message;
+    if (message->payload != 0)
+        payload_keep(world, message);
+    return true;
+}
+/* The message is done with at the end of this event; its row stays. */
+static inline struct letter letter_take(struct world *world, struct letters *letters, uint32_t i)
+{
+    struct letter *letter = letter_at(world, letters, i);
+    const struct letter taken = *letter;
+    if (taken.message.payload != 0) {
+        payload_drop(world, &letter->message);
+        letter->message.payload = 0;
+    }
+    return taken;
+}
+void letters_clear(struct world *world, struct letters *letters);
+/* The connection is closed: its messages stay without it. */
+void letters_forget(struct world *world, struct letters *letters, uint32_t connection);
+uint64_t letters_payloads(const struct world *world, const struct letters *letters);
+
+#endif

@@ -1,0 +1,190 @@
+/*
+ * CLUSTER, READONLY and READWRITE (cluster.c of Redis 7.0.15).
+ */
+#include "sim/net/payload.h"
+#include "sim/redis/commands/query.h"
+
+static const char disabled[] = "ERR This instance has cluster support disabled";
+
+const struct cluster *cluster_asked(struct query *query)
+{
+    const struct cluster *cluster = cluster_of(query->world, query->id);
+    if (cluster == NULL)
+        reply_error(query->reply, disabled);
+    return cluster;
+}
+
+void redis_cluster_keyslot(struct query *query)
+{
+    if (cluster_asked(query) != NULL)
+        reply_integer(query->reply, slot_of(query->words[2].at, query->words[2].bytes));
+}
+
+/* --- NODES ------------------------------------------------------------------------------------ */
+
+static void flags_add(struct text *text, const struct cluster_node *node, bool self)
+{
+    static const struct {
+        unsigned flag;
+        const char *word;
+    } rows[] = {{NODE_MASTER, "master,"},
+                {NODE_REPLICA, "slave,"},
+                {NODE_PFAIL, "fail?,"},
+                {NODE_FAIL, "fail,"},
+                {NODE_NO_FAILOVER, "nofailover,"}};
+    text_add(text, self ? "myself," : "");
+    for (unsigned i = 0; i < sizeof rows / sizeof rows[0]; i++)
+        text_add(text, node_is(node, rows[i].flag) ? rows[i].word : "");
+    text->at[--text->used] = '\0'; /* the last comma */
+}
+
+/* By the date of the world, as LASTSAVE; 0: none is under way. */
+static void time_add(struct text *text, const struct query *query, uint64_t time)
+{
+    text_add_char(text, ' ');
+    text_add_u64(text, time == 0 ? 0 : time - CLUSTER_EPOCH_MS + query_date_ms(query));
+}
+
+struct slots_of {
+    struct text *text;
+    uint32_t row;
+};
+
+static void slots_add(void *user, uint32_t first, uint32_t last, uint32_t row)
+{
+    const struct slots_of *of = user;
+    if (row != of->row)
+        return;
+    text_printf(of->text, " %u", first);
+    if (last == first)
+        return;
+    text_printf(of->text, "-%u", last);
+}
+
+static void node_add(const struct query *query, const struct cluster *cluster, uint32_t row,
+                     struct text *text)
+{
+    const struct cluster_node *node = node_at(query->world, cluster, row);
+    const struct cluster_node *master =
+        node->of == 0 ? NULL : node_at(query->world, cluster, node->of);
+    struct slots_of of = {text, row};
+    text_printf(text, "%s ", REPL_ID(node->name));
+    uint16_t port = query_ip_add(text, query, node->component);
+    text_printf(text, ":%u@%u ", port, port + BUS_PORT - 6379u);
+    flags_add(text, node, row == 1);
+    text_printf(text, " %s", master != NULL ? REPL_ID(master->name) : "-");
+    time_add(text, query, node->ping_sent);
+    time_add(text, query, row == 1 ? 0 : node->pong_received);
+    text_printf(text, " %" PRIu64 "%s", master != NULL ? master->config_epoch : node->config_epoch,
+                row == 1 || node->link != 0 ? " connected" : " disconnected");
+    slots_each(cluster, slots_add, &of);
+    text_add_char(text, '\n');
+}
+
+/* Slots that lie apart make long lines. */
+#define NODE_BYTES 65536u
+
+void redis_cluster_nodes(struct query *query)
+{
+    struct message scratch = {0};
+    const struct cluster *cluster = cluster_asked(query);
+    char *line = cluster == NULL ? NULL : payload_write(query->world, &scratch, NODE_BYTES);
+    struct text text = {.at = line, .bytes = NODE_BYTES};
+    uint32_t begun = query->reply->used;
+    if (line == NULL)
+        return;
+    for (uint32_t row = 1; row <= cluster->nodes.count; row++) {
+        text_clear(&text);
+        node_add(query, cluster, row, &text);
+        reply_raw(query->reply, line, (uint32_t)text.used);
+    }
+    reply_verbatim_end(query->reply, begun);
+}
+
+/* --- INFO ------------------------------------------------------------------------------------- */
+
+void redis_cluster_info(struct query *query)
+{
+    const struct cluster *cluster = cluster_asked(query);
+    char lines[600];
+    struct text text = TEXT(lines);
+    if (cluster == NULL)
+        return;
+    const struct cluster_node *self = node_self(query->world, cluster);
+    const struct slot_counts slots = slots_count(query->world, cluster);
+    uint64_t epoch =
+        self->of != 0 ? node_at(query->world, cluster, self->of)->config_epoch : self->config_epoch;
+    info_words_field(&text, "cluster_state", cluster->ok != 0 ? "ok" : "fail");
+    info_field(&text, "cluster_slots_assigned", slots.ok + slots.pfail + slots.fail);
+    info_field(&text, "cluster_slots_ok", slots.ok);
+    info_field(&text, "cluster_slots_pfail", slots.pfail);
+    info_field(&text, "cluster_slots_fail", slots.fail);
+    info_field(&text, "cluster_known_nodes", cluster->nodes.count);
+    info_field(&text, "cluster_size", cluster->size);
+    info_field(&text, "cluster_current_epoch", cluster->epoch);
+    info_field(&text, "cluster_my_epoch", epoch);
+    uint32_t begun = query->reply->used;
+    reply_info_lines(query->reply, lines);
+    reply_verbatim_end(query->reply, begun);
+}
+
+/* --- changes ---------------------------------------------------------------------------------- */
+
+void redis_cluster_failover(struct query *query)
+{
+    char words[120];
+    struct text why = TEXT(words);
+    enum manual_way way = query_is(query, 2, "FORCE")      ? MANUAL_FORCE
+                          : query_is(query, 2, "TAKEOVER") ? MANUAL_TAKEOVER
+                                                           : MANUAL_AGREED;
+    text_add(&why, "");
+    if (cluster_asked(query) == NULL)
+        return;
+    if (query->count > 3 || (query->count == 3 && way == MANUAL_AGREED))
+        reply_error(query->reply, syntax_error);
+    else if (manual_begin(query->world, query->id, way, &why))
+        reply_status(query->reply, "OK");
+    else
+        reply_error(query->reply, words);
+}
+
+void redis_cluster_reset(struct query *query)
+{
+    const struct cluster *cluster = cluster_asked(query);
+    if (cluster == NULL)
+        return;
+    if (node_is(node_self(query->world, cluster), NODE_MASTER) && query_keys(query)->keys != 0) {
+        reply_error(query->reply,
+                    "ERR CLUSTER RESET can't be called with master nodes containing keys");
+        return;
+    }
+    cluster_reset(query->world, query->id);
+    reply_status(query->reply, "OK");
+}
+
+void redis_cluster_myid(struct query *query)
+{
+    const struct cluster *cluster = cluster_asked(query);
+    char name[48] = "";
+    if (cluster == NULL)
+        return;
+    repl_id_add(&TEXT(name), node_self(query->world, cluster)->name);
+    reply_words(query->reply, name);
+}
+
+/* READONLY and READWRITE: of a connection; of `tell`, whose connections last one command, of the
+ * node. */
+void redis_readonly(struct query *query)
+{
+    struct cluster *cluster = cluster_of(query->world, query->id);
+    bool reads_only = string_is(query->words[0], "READONLY");
+    if (cluster == NULL) {
+        reply_error(query->reply, disabled);
+        return;
+    }
+    if (query->visitor->connection == 0)
+        cluster->read_only = reads_only;
+    else
+        query->visitor->reads_only = reads_only;
+    reply_status(query->reply, "OK");
+}

@@ -1,0 +1,74 @@
+/*
+ * Which slot a command's keys are in, and what a node answers when another one has it.
+ */
+#include "sim/redis/commands/query.h"
+
+uint32_t cluster_query_slot(const struct query *query)
+{
+    uint32_t slot = SLOT_OF_NO_KEY, place = 0;
+    if (query->row->run == redis_exec)
+        return query->visitor->multi == MULTI_NO ? SLOT_OF_NO_KEY : query->visitor->queued_slot;
+    while (command_key_next(query->row, query->words, query->count, &place)) {
+        uint32_t other = slot_of(query->words[place].at, query->words[place].bytes);
+        if (slot != SLOT_OF_NO_KEY && other != slot)
+            return SLOTS_OF_KEYS;
+        slot = other;
+    }
+    return slot;
+}
+
+/* "MOVED 12182 10.0.0.3:6379" */
+static void moved(struct query *query, uint32_t slot, uint32_t to)
+{
+    char words[80];
+    struct text text = TEXT(words);
+    text_add(&text, "MOVED ");
+    text_add_u64(&text, slot);
+    text_add_char(&text, ' ');
+    query_address_add(&text, query, to);
+    reply_error(query->reply, words);
+}
+
+/* A shard's replicas serve its channels, too, and all do while the cluster is down
+ * (cluster-allow-pubsubshard-when-down). */
+static enum resp_type channel_refused(const struct query *query, uint32_t slot, uint32_t *to)
+{
+    const struct cluster *cluster = cluster_of(query->world, query->id);
+    uint32_t owner = cluster->owner[slot];
+    if (owner == 0)
+        return RESP_UNSERVED;
+    *to = node_at(query->world, cluster, owner)->component;
+    return owner == 1 || owner == node_self(query->world, cluster)->of ? RESP_OK : RESP_MOVED;
+}
+
+bool cluster_query_elsewhere(struct query *query)
+{
+    const struct cluster *cluster = cluster_of(query->world, query->id);
+    bool reads = (transaction_flags(query) & COMMAND_WRITES) == 0;
+    uint32_t slot = cluster_query_slot(query), to = 0;
+    if (slot == SLOT_OF_NO_KEY)
+        return false;
+    if (slot == SLOTS_OF_KEYS) {
+        reply_error(query->reply, "CROSSSLOT Keys in request don't hash to the same slot");
+        return true;
+    }
+    bool read_only = cluster->read_only != 0 || query->visitor->reads_only != 0;
+    bool channel = query->row->run == redis_ssubscribe || query->row->run == redis_spublish;
+    switch (channel ? channel_refused(query, slot, &to)
+                    : cluster_refuses(query->world, query->id, slot, reads, read_only, &to)) {
+    case RESP_MOVED:
+        moved(query, slot, to);
+        return true;
+    case RESP_UNSERVED:
+        reply_error(query->reply, "CLUSTERDOWN Hash slot not served");
+        return true;
+    case RESP_CLUSTERDOWN:
+        reply_error(query->reply,
+                    parameter_get(query->world, query->id, STORE_CLUSTER_ALLOW_READS_WHEN_DOWN) != 0
+                        ? "CLUSTERDOWN The cluster is down and only accepts read commands"
+                        : "CLUSTERDOWN The cluster is down");
+        return true;
+    default:
+        return false;
+    }
+}

@@ -1,0 +1,282 @@
+/* Strings as rows of bits: SETBIT, BITCOUNT, BITOP, BITFIELD and their kin (Redis 7.0). */
+#include <string.h>
+
+#include "sim/redis/object/bitfield.h"
+#include "sim/redis/commands/query.h"
+
+/* Redis allows 512 MB.  Here each replica, and each copy of the world, holds the value again. */
+#define BITMAP_BYTES_MOST (32u << 20)
+#define BYTES_A_NS        4u /* that Redis counts or combines */
+
+/* False: there is an error, and the answer has it. */
+static bool passes(struct query *query, const char *error)
+{
+    if (error != NULL)
+        reply_error(query->reply, error);
+    return error == NULL;
+}
+
+static bool may_grow(struct query *query, struct string value, uint32_t bytes)
+{
+    return bytes <= value.bytes || bytes <= BITMAP_BYTES_MOST ||
+           passes(query, "ERR bit offset is past what this lab holds: a bitmap grows to 32 MB, "
+                         "offsets below 268435456");
+}
+
+static uint8_t byte_at(struct string value, uint64_t i)
+{
+    return i < value.bytes ? (uint8_t)value.at[i] : 0;
+}
+
+static int bit_at(struct string value, uint64_t i)
+{
+    return byte_at(value, i / 8) >> (7 - i % 8) & 1;
+}
+
+void redis_getbit(struct query *query)
+{
+    struct string value;
+    uint32_t offset;
+    bool there;
+    if (passes(query, bit_offset_read(query->words[2], 0, &offset)) &&
+        query_string(query, 1, &value, &there))
+        reply_integer(query->reply, bit_at(value, offset));
+}
+
+void redis_setbit(struct query *query)
+{
+    struct string value;
+    uint32_t offset;
+    bool there, on = query_is(query, 3, "1");
+    if (!passes(query, bit_offset_read(query->words[2], 0, &offset)) ||
+        !passes(query, on || query_is(query, 3, "0")
+                           ? NULL
+                           : "ERR bit is not an integer or out of range") ||
+        !query_string(query, 1, &value, &there) || !may_grow(query, value, offset / 8 + 1))
+        return;
+    int was = bit_at(value, offset);
+    if (was != on || offset / 8 >= value.bytes)
+        query_edit(query, query->words[1], EDIT_SETBIT, query->words + 2, 2, 0);
+    reply_integer(query->reply, was);
+}
+
+/* --- BITCOUNT, BITPOS ------------------------------------------------------------------------- */
+
+/* BYTE or BIT, if there is a word `i`: how many bits a step of the range has. */
+static bool unit_read(struct query *query, uint32_t i, int64_t *unit)
+{
+    *unit = query_is(query, i, "BIT") ? 1 : 8;
+    return i >= query->count || *unit == 1 || query_is(query, i, "BYTE") ||
+           passes(query, syntax_error);
+}
+
+/* From a range as GETRANGE reads it to its first bit, and the one behind its last. */
+static void range_in_bits(struct string value, int64_t unit, int64_t *start, int64_t *end)
+{
+    int64_t length = (int64_t)value.bytes * 8 / unit;
+    *start += *start < 0 ? length : 0;
+    *end += *end < 0 ? length : 0;
+    *end = *end < 0 ? 0 : *end;
+    *start = unit * (*start < 0 ? 0 : *start > length ? length : *start);
+    *end = unit * (*end >= length ? length : *end + 1);
+}
+
+/* False: no 64 whole bits begin there. */
+static bool block_at(struct string value, int64_t bit, int64_t end, uint64_t *block)
+{
+    if (bit % 8 != 0 || end - bit < 64)
+        return false;
+    memcpy(block, value.at + bit / 8, sizeof *block);
+    return true;
+}
+
+void redis_bitcount(struct query *query)
+{
+    struct string value;
+    int64_t start = 0, end = -1, unit, ones = 0;
+    bool there;
+    if (!query_string(query, 1, &value, &there))
+        return;
+    if (there && query->count > 2 &&
+        (!passes(query, query->count == 4 || query->count == 5 ? NULL : syntax_error) ||
+         !query_number(query, 2, &start) || !query_number(query, 3, &end)))
+        return;
+    if (!there || (start < 0 && start > end)) {
+        reply_integer(query->reply, 0);
+        return;
+    }
+    if (!unit_read(query, 4, &unit))
+        return;
+    range_in_bits(value, unit, &start, &end);
+    for (int64_t bit = start; bit < end;) {
+        uint64_t block;
+        bool whole = block_at(value, bit, end, &block);
+        ones += whole ? __builtin_popcountll(block) : bit_at(value, (uint64_t)bit);
+        bit += whole ? 64 : 1;
+    }
+    query->cost_ns += end > start ? (uint64_t)(end - start) / 8 / BYTES_A_NS : 0;
+    reply_integer(query->reply, ones);
+}
+
+/* Without an end of the range, zeros follow the value. */
+void redis_bitpos(struct query *query)
+{
+    struct string value;
+    int64_t wanted, start = 0, end = -1, unit;
+    bool there;
+    if (!query_number(query, 2, &wanted) ||
+        !passes(query,
+                wanted == 0 || wanted == 1 ? NULL : "ERR The bit argument must be 1 or 0.") ||
+        !query_string(query, 1, &value, &there))
+        return;
+    if (!there) {
+        reply_integer(query->reply, -wanted);
+        return;
+    }
+    if (!passes(query, query->count > 6 ? syntax_error : NULL) ||
+        (query->count > 3 && !query_number(query, 3, &start)) || !unit_read(query, 5, &unit) ||
+        (query->count > 4 && !query_number(query, 4, &end)))
+        return;
+    range_in_bits(value, unit, &start, &end);
+    int64_t bit = start;
+    while (bit < end && bit_at(value, (uint64_t)bit) != wanted) {
+        uint64_t block;
+        bit += block_at(value, bit, end, &block) && block == (wanted ? 0 : UINT64_MAX) ? 64 : 1;
+    }
+    query->cost_ns += (uint64_t)(bit - start) / 8 / BYTES_A_NS;
+    bool found = bit < end || (start < end && wanted == 0 && query->count <= 4);
+    reply_integer(query->reply, found ? bit : -1);
+}
+
+/* --- BITOP ------------------------------------------------------------------------------------ */
+
+enum bitop { BITOP_AND, BITOP_OR, BITOP_XOR, BITOP_NOT, BITOPS };
+
+static void combine(enum bitop op, uint8_t *result, struct string value)
+{
+    for (uint32_t i = 0; i < value.bytes; i++) {
+        uint8_t byte = (uint8_t)value.at[i];
+        result[i] = (uint8_t)(op == BITOP_AND   ? result[i] & byte
+                              : op == BITOP_OR  ? result[i] | byte
+                              : op == BITOP_XOR ? result[i] ^ byte
+                                                : ~byte);
+    }
+}
+
+static void bitop_store(struct query *query, enum bitop op, const struct string *values,
+                        uint32_t bytes)
+{
+    struct message scratch = {0};
+    uint8_t *result = payload_write(query->world, &scratch, bytes);
+    uint32_t shortest = bytes;
+    if (result == NULL)
+        return;
+    for (uint32_t i = 0; i < query->count - 3; i++) {
+        combine(op == BITOP_AND && i == 0 ? BITOP_OR : op, result, values[i]);
+        shortest = values[i].bytes < shortest ? values[i].bytes : shortest;
+        query->cost_ns += values[i].bytes / BYTES_A_NS;
+    }
+    if (op == BITOP_AND)
+        memset(result + shortest, 0, bytes - shortest);
+    query_set(query, query->words[2], (struct string){(const char *)result, bytes}, ENTRY_SAID);
+}
+
+void redis_bitop(struct query *query)
+{
+    static const char *const names[BITOPS] = {"AND", "OR", "XOR", "NOT"};
+    struct message scratch = {0};
+    uint32_t op = 0, longest = 0;
+    bool there;
+    while (op < BITOPS && !query_is(query, 1, names[op]))
+        op++;
+    if (op == BITOPS || (op == BITOP_NOT && query->count != 4)) {
+        reply_error(query->reply, op == BITOPS
+                                      ? syntax_error
+                                      : "ERR BITOP NOT must be called with a single source key.");
+        return;
+    }
+    struct string *values =
+        payload_write(query->world, &scratch, query->count * (uint32_t)sizeof *values);
+    for (uint32_t i = 0; values != NULL && i < query->count - 3; i++) {
+        if (!query_string(query, i + 3, &values[i], &there))
+            return;
+        longest = values[i].bytes > longest ? values[i].bytes : longest;
+    }
+    there = query_row(query, query->words[2], NULL) != NULL;
+    if (longest != 0)
+        bitop_store(query, (enum bitop)op, values, longest);
+    else if (there)
+        query_delete(query, query->words[2], 0);
+    reply_integer(query->reply, longest);
+}
+
+/* --- BITFIELD --------------------------------------------------------------------------------- */
+
+/* Answers one operation.  The value changes only by the edit behind all of them: until then
+ * `written` has the bytes that they changed, by their place.  Returns whether it counts as a
+ * change.
+ */
+static bool field_answer(struct query *query, const struct bitfield *field, struct string value,
+                         struct dict *written, bool grows)
+{
+    struct region *region = &query->world->region;
+    uint8_t before[BITFIELD_BYTES], window[BITFIELD_BYTES];
+    uint32_t place;
+    const struct string name = {(const char *)&place, sizeof place};
+    int64_t answer;
+    bool changed = false, made;
+    for (uint32_t i = 0; i < BITFIELD_BYTES; i++) {
+        place = field->offset / 8 + i;
+        const struct dict_row *row = dict_find(region, written, name);
+        before[i] = window[i] = row != NULL ? (uint8_t)row->value : byte_at(value, place);
+    }
+    if (!bitfield_run(field, window, &answer)) {
+        reply_nil(query->reply);
+        return false;
+    }
+    reply_integer(query->reply, answer);
+    for (uint32_t i = 0; i < BITFIELD_BYTES; i++) {
+        place = field->offset / 8 + i;
+        struct dict_row *row =
+            window[i] == before[i] ? NULL : dict_put(region, written, name, &made);
+        if (row != NULL)
+            row->value = window[i];
+        changed |= row != NULL;
+    }
+    return changed || (grows && field->verb != BITFIELD_GET);
+}
+
+/* And BITFIELD_RO. */
+void redis_bitfield(struct query *query)
+{
+    struct bitfield field = {0};
+    struct dict written = {0};
+    struct string value;
+    uint32_t answers = 0, end = 0, changes = 0;
+    bool there;
+    for (uint32_t i = 2; i < query->count; i += field.words) {
+        if (!passes(query, bitfield_read(query->words + i, query->count - i, &field)))
+            return;
+        answers += field.verb != BITFIELD_OVERFLOW;
+        if (bitfield_writes(&field) && bitfield_end(&field) > end)
+            end = bitfield_end(&field);
+    }
+    if (end != 0 && (query->row->flags & COMMAND_WRITES) == 0) {
+        reply_error(query->reply, "ERR BITFIELD_RO only supports the GET subcommand");
+        return;
+    }
+    if (!query_string(query, 1, &value, &there) || !may_grow(query, value, end))
+        return;
+    reply_array(query->reply, answers);
+    field = (struct bitfield){0};
+    for (uint32_t i = 2; i < query->count; i += field.words) {
+        bitfield_read(query->words + i, query->count - i, &field);
+        if (field.verb != BITFIELD_OVERFLOW)
+            changes += field_answer(query, &field, value, &written, end > value.bytes);
+    }
+    dict_clear(&query->world->region, &written);
+    if (changes == 0 && end <= value.bytes)
+        return;
+    query_edit(query, query->words[1], EDIT_BITFIELD, query->words + 2, query->count - 2, 0);
+    query_changed(query, changes);
+}

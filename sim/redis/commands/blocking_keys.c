@@ -1,0 +1,94 @@
+/*
+ * Who waits for which key (blocking_keys and ready_keys of Redis 7.0).
+ *
+ * A change of a key looks here, so it must cost little when thousands wait for other keys.
+ */
+#include "sim/redis/commands/query.h"
+
+static struct visitors *visitors_of(const struct world *world, uint32_t id)
+{
+    return &store_at(world, id)->visitors;
+}
+
+/* The number of a key as a word. */
+static struct string word_of(const uint32_t *key)
+{
+    return (struct string){(const char *)key, sizeof *key};
+}
+
+struct vector *awaited_by(const struct world *world, uint32_t id, uint32_t key)
+{
+    const struct dict *awaited = &visitors_of(world, id)->awaited;
+    const struct dict_row *row =
+        awaited->rows.count == 0 ? NULL : dict_find(&world->region, awaited, word_of(&key));
+    return row == NULL ? NULL : arena_at(&world->region, (ref)row->value);
+}
+
+void awaited_add(struct world *world, uint32_t id, uint32_t key, ref waiting)
+{
+    bool made;
+    struct dict_row *row =
+        dict_put(&world->region, &visitors_of(world, id)->awaited, word_of(&key), &made);
+    if (row == NULL)
+        return;
+    if (made)
+        row->value = arena_take(&world->region, sizeof(struct vector));
+    if (row->value == 0)
+        return;
+    struct vector *line = arena_at(&world->region, (ref)row->value);
+    if (line->count != 0 && *(ref *)vector_at(&world->region, line, line->count - 1) == waiting)
+        return; /* BLPOP a a */
+    ref *at = vector_push(&world->region, line, sizeof *at);
+    if (at != NULL)
+        *at = waiting;
+}
+
+void awaited_remove(struct world *world, uint32_t id, uint32_t key, ref waiting)
+{
+    struct dict *awaited = &visitors_of(world, id)->awaited;
+    struct vector *line = awaited_by(world, id, key);
+    if (line == NULL)
+        return;
+    ref *rows = vector_at(&world->region, line, 0);
+    uint32_t i = 0;
+    while (i < line->count && rows[i] != waiting)
+        i++;
+    if (i == line->count)
+        return;
+    line->count--;
+    memmove(rows + i, rows + i + 1, (line->count - i) * sizeof *rows);
+    rows[line->count] = 0;
+    if (line->count != 0)
+        return;
+    const struct dict_row *row = dict_find(&world->region, awaited, word_of(&key));
+    vector_clear(&world->region, line);
+    arena_give(&world->region, (ref)row->value, sizeof *line);
+    dict_remove(&world->region, awaited, row);
+    if (awaited->rows.count == 0)
+        dict_clear(&world->region, awaited);
+}
+
+void awaited_touched(struct world *world, uint32_t id, uint32_t key)
+{
+    struct vector *came = &visitors_of(world, id)->came;
+    if (awaited_by(world, id, key) == NULL)
+        return;
+    for (uint32_t i = 0; i < came->count; i++)
+        if (*(uint32_t *)vector_at(&world->region, came, i) == key)
+            return;
+    uint32_t *row = vector_push(&world->region, came, sizeof *row);
+    if (row != NULL)
+        *row = key;
+}
+
+/* Every awaited key is gone, which ends the wait of a group's readers. */
+void awaited_flushed(struct world *world, uint32_t id)
+{
+    struct region *region = &world->region;
+    struct visitors *visitors = visitors_of(world, id);
+    for (uint32_t i = 0; i < visitors->awaited.rows.count; i++) {
+        uint32_t *row = vector_push(region, &visitors->came, sizeof *row);
+        if (row != NULL)
+            memcpy(row, dict_word(region, dict_at(region, &visitors->awaited, i)).at, sizeof *row);
+    }
+}

@@ -1,0 +1,180 @@
+/* Channels of Pub/Sub that apps listen to (pubsub.c of Redis 7.0). */
+#include "sim/redis/commands/query.h"
+
+/* Sentinels listen to their own channel (watched.c), simulated servers to a pattern (pubsub.c). */
+static const struct string hello = {"__sentinel__:hello", 18}, rooms = {"room:*", 6};
+
+/* --- SUBSCRIBE and its like ---------------------------------------------------------------------
+ */
+
+void subscriptions_forget(struct world *world, uint32_t id, struct visitor *visitor)
+{
+    store_at(world, id)->visitors.listeners -= visitor_listens(visitor);
+    store_at(world, id)->visitors.shard_listeners -= visitor->shards.channels.count != 0;
+    listening_end(&world->region, &visitor->listening);
+    listening_end(&world->region, &visitor->shards);
+}
+
+/* All four commands. */
+void redis_subscribe(struct query *query)
+{
+    struct visitor *visitor = query->visitor;
+    bool listened = visitor_listens(visitor);
+    listening_change(query->reply, &visitor->listening, query->words, query->count);
+    query->pushes = true;
+    store_at(query->world, query->id)->visitors.listeners +=
+        (uint32_t)visitor_listens(visitor) - (uint32_t)listened;
+}
+
+/* --- a message ----------------------------------------------------------------------------------
+ */
+
+/* To one of them, as often as it listens to the channel. */
+static uint32_t visitor_hear(struct world *world, uint32_t id, uint32_t connection,
+                             struct string channel, struct string words)
+{
+    const struct visitor *visitor;
+    uint32_t count = 0;
+    for (uint32_t by = 0; (visitor = visitor_of(world, id, connection)) != NULL &&
+                          by <= visitor->listening.patterns.count;
+         by++) {
+        struct reply reply = {.world = world, .protocol = visitor->protocol};
+        if (!listening_hears(&reply, &visitor->listening, by, channel, words))
+            continue;
+        store_at(world, id)->extra_ns += DELIVERY_NS;
+        query_push(world, id, connection, &reply);
+        reply_release(&reply);
+        count++;
+    }
+    return count;
+}
+
+uint32_t channels_hear(struct world *world, uint32_t id, struct string channel, struct string words)
+{
+    const struct store *store = store_at(world, id);
+    uint32_t count = 0;
+    for (uint32_t i = store->visitors.listeners == 0 ? 0 : store->clients.count; i-- > 0;) {
+        const struct store_client *client = vector_at(&world->region, &store->clients, i);
+        if (client->visitor != 0)
+            count += visitor_hear(world, id, client->connection, channel, words);
+    }
+    return count;
+}
+
+void redis_publish(struct query *query)
+{
+    struct string channel = query->words[1];
+    uint32_t sentinels =
+        string_equals(channel, hello) ? store_at(query->world, query->id)->subscribers.count : 0;
+    reply_integer(query->reply,
+                  sentinels + pubsub_tell(query->world, query->id, channel, query->words[2]));
+}
+
+/* --- PUBSUB -------------------------------------------------------------------------------------
+ */
+
+void redis_pubsub_help(struct query *query)
+{
+    static const char *const lines[] = {
+        "PUBSUB <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
+        "CHANNELS [<pattern>]",
+        "    Return the currently active channels matching a <pattern> (default: '*').",
+        "NUMPAT",
+        "    Return number of subscriptions to patterns.",
+        "NUMSUB [<channel> ...]",
+        "    Return the number of subscribers for the specified channels, excluding",
+        "    pattern subscriptions(default: no channels).",
+        "SHARDCHANNELS [<pattern>]",
+        "    Return the currently active shard level channels matching a <pattern> (default: '*').",
+        "SHARDNUMSUB [<shardchannel> ...]",
+        "    Return the number of subscribers for the specified shard level channel(s)",
+        "HELP",
+        "    Prints this help.",
+        NULL};
+    reply_help(query->reply, lines);
+}
+
+/* The list of names of an app, in the order in which they connected; NULL: that is none. */
+static const struct vector *list_at(const struct query *query, uint32_t i, bool patterns)
+{
+    const struct store_client *client =
+        vector_at(&query->world->region, &store_at(query->world, query->id)->clients, i);
+    const struct visitor *visitor =
+        client->visitor == 0 ? NULL : arena_at(&query->world->region, client->visitor);
+    return visitor == NULL ? NULL
+           : patterns      ? &visitor->listening.patterns
+                           : &visitor->listening.channels;
+}
+
+/* How many of the first `end` apps listen to it. */
+static uint32_t listeners_of(const struct query *query, struct string name, uint32_t end,
+                             bool patterns)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < end; i++) {
+        const struct vector *list = list_at(query, i, patterns);
+        count += list != NULL && subscription_find(&query->world->region, list, name) != UINT32_MAX;
+    }
+    return count;
+}
+
+/* Each name once; those that match go into the answer, where one is asked for. */
+static uint32_t names_count(const struct query *query, bool patterns, const struct string *match)
+{
+    const struct store *store = store_at(query->world, query->id);
+    uint32_t count = 0, apps = store->visitors.listeners == 0 ? 0 : store->clients.count;
+    for (uint32_t i = 0; i < apps; i++) {
+        const struct vector *list = list_at(query, i, patterns);
+        for (uint32_t n = 0; list != NULL && n < list->count; n++) {
+            struct string name = subscription_name(&query->world->region, list, n);
+            if ((match != NULL && !string_matches(*match, name)) ||
+                listeners_of(query, name, i, patterns) != 0)
+                continue;
+            count++;
+            if (match != NULL)
+                reply_word(query->reply, name);
+        }
+    }
+    return count;
+}
+
+void redis_pubsub_channels(struct query *query)
+{
+    const struct store *store = store_at(query->world, query->id);
+    struct string match = query->count > 2 ? query->words[2] : string_of("*");
+    if (query->count > 3) {
+        reply_error_of(query->reply,
+                       "ERR unknown subcommand or wrong number of arguments for '{0}'. Try PUBSUB "
+                       "HELP.",
+                       query->words[1], query->words[1]);
+        return;
+    }
+    uint32_t begun = reply_array_begin(query->reply);
+    uint32_t count = names_count(query, false, &match);
+    if (store->subscribers.count != 0 && string_matches(match, hello) &&
+        listeners_of(query, hello, store->clients.count, false) == 0) {
+        reply_word(query->reply, hello);
+        count++;
+    }
+    reply_array_end(query->reply, begun, count);
+}
+
+void redis_pubsub_numpat(struct query *query)
+{
+    const struct store *store = store_at(query->world, query->id);
+    bool servers = store->pubsub.subscribers.count != 0 &&
+                   listeners_of(query, rooms, store->clients.count, true) == 0;
+    reply_integer(query->reply, names_count(query, true, NULL) + servers);
+}
+
+void redis_pubsub_numsub(struct query *query)
+{
+    const struct store *store = store_at(query->world, query->id);
+    reply_array(query->reply, 2 * (query->count - 2));
+    for (uint32_t i = 2; i < query->count; i++) {
+        uint32_t sentinels = string_equals(query->words[i], hello) ? store->subscribers.count : 0;
+        reply_word(query->reply, query->words[i]);
+        reply_integer(query->reply, sentinels + listeners_of(query, query->words[i],
+                                                             store->clients.count, false));
+    }
+}

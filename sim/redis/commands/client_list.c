@@ -1,0 +1,388 @@
+/*
+ * CLIENT LIST, INFO and KILL (networking.c of Redis 7.0): who is connected, who reads too slowly,
+ * and how to be rid of them.
+ */
+#include <string.h>
+
+#include "sim/redis/commands/tracking.h"
+
+enum client_type { TYPE_ALL, TYPE_NORMAL, TYPE_REPLICA, TYPE_PUBSUB, TYPE_MASTER };
+
+#define LINE_BYTES          800u
+#define FIRST_DESCRIPTOR    8u
+#define CLIENT_BYTES        1800 /* tot-mem of an idle client */
+#define QUERY_BUFFER_BYTES  20474
+#define QUERY_BUFFER_KEPT_S 2 /* clientsCronResizeQueryBuffer */
+#define REPLY_BLOCK_BYTES   20504u
+
+static const struct store_client *client_at(const struct query *query, uint32_t i)
+{
+    return vector_at(&query->world->region, &store_at(query->world, query->id)->clients, i);
+}
+
+static const struct visitor *visitor_at(const struct query *query,
+                                        const struct store_client *client)
+{
+    return client->visitor == 0 ? NULL : arena_at(&query->world->region, client->visitor);
+}
+
+static enum client_type type_of(const struct query *query, const struct store_client *client)
+{
+    const struct world *world = query->world;
+    const struct visitor *visitor = visitor_at(query, client);
+    uint32_t id = query->id, connection = client->connection;
+    return repl_is_link(world, id, connection)              ? TYPE_MASTER
+           : repl_replica_of(world, id, connection) != NULL ? TYPE_REPLICA
+           : pubsub_is_subscriber(world, id, connection) ||
+                   watched_is_subscriber(world, id, connection) ||
+                   (visitor != NULL && visitor_listens(visitor))
+               ? TYPE_PUBSUB
+               : TYPE_NORMAL;
+}
+
+/* normal, replica (or slave), pubsub, master; false: the answer has the error. */
+static bool type_read(struct query *query, uint32_t i, enum client_type *type)
+{
+    static const char *const names[] = {[TYPE_NORMAL] = "normal",
+                                        [TYPE_REPLICA] = "replica",
+                                        [TYPE_PUBSUB] = "pubsub",
+                                        [TYPE_MASTER] = "master"};
+    *type = query_is(query, i, "slave") ? TYPE_REPLICA : TYPE_ALL;
+    for (unsigned t = TYPE_NORMAL; t <= TYPE_MASTER; t++)
+        if (query_is(query, i, names[t]))
+            *type = (enum client_type)t;
+    if (*type != TYPE_ALL)
+        return true;
+    reply_error_of(query->reply, "ERR Unknown client type '{0}'", query->words[i], query->words[i]);
+    return false;
+}
+
+/* --- a line ------------------------------------------------------------------------------------
+ */
+
+static void field_add(struct text *line, const char *name, int64_t number)
+{
+    text_printf(line, " %s=%" PRId64, name, number);
+}
+
+/* IP:PORT of the other end */
+static void peer_add(const struct query *query, uint32_t connection, struct text *text)
+{
+    uint32_t peer = tcp_peer(query->world, connection, query->id);
+    if (peer == 0)
+        return;
+    text_add_ip(text, tcp_address(query->world, component_at(query->world, peer)->machine));
+    text_printf(text, ":%u", tcp_port(query->world, connection, peer));
+}
+
+/* What a simulated client asked last.  Sentinel sends SLAVEOF in a transaction. */
+static const char *message_named(uint32_t type)
+{
+    return type == RESP_SLAVEOF ? "exec" : calls_heard_name(type);
+}
+
+/* catClientInfoString */
+static void flags_add(const struct query *query, const struct store_client *client,
+                      struct text *line)
+{
+    enum client_type type = type_of(query, client);
+    const struct visitor *visitor = visitor_at(query, client);
+    const struct tracker *tracker = tracker_of(query->world, visitor);
+    text_add(line, " flags=");
+    size_t before = line->used;
+    text_add(line, type == TYPE_REPLICA ? "S" : type == TYPE_PUBSUB ? "P" : "");
+    if (visitor != NULL) {
+        text_add(line, visitor->monitors != 0 ? "O" : "");
+        text_printf(line, "%s%s", visitor->multi != 0 ? "x" : "", tracker != NULL ? "t" : "");
+        text_add(line, tracker != NULL && (tracker->modes & TRACK_BROKEN) != 0 ? "R" : "");
+        text_add(line, tracker != NULL && (tracker->modes & TRACK_BCAST) != 0 ? "B" : "");
+        text_add(line, visitor->touched != 0 ? "d" : "");
+        text_add(line, visitor->closes != 0 ? "c" : "");
+        text_add(line, visitor->reads_only != 0 ? "r" : "");
+    }
+    text_add(line, loop_is_blocked(query->world, query->id, client->connection) ? "b" : "");
+    text_add(line, line->used == before ? "N" : "");
+}
+
+/* The lab keeps no descriptors: they follow the order of the connections. */
+static void local_add(const struct query *query, uint32_t place, struct text *line)
+{
+    text_add(line, " laddr=");
+    query_address_add(line, query, query->id);
+    field_add(line, "fd", FIRST_DESCRIPTOR + place);
+}
+
+/* Only the output is simulated; the rest is what Redis holds for a client of small commands. */
+static void buffers_add(struct text *line, int64_t idle_s, uint64_t output)
+{
+    int64_t input = idle_s > QUERY_BUFFER_KEPT_S ? 0 : QUERY_BUFFER_BYTES;
+    field_add(line, "qbuf", 0);
+    field_add(line, "qbuf-free", input);
+    text_add(line, " argv-mem=0 multi-mem=0 rbs=1024 rbp=0 obl=0");
+    field_add(line, "oll", (int64_t)((output + REPLY_BLOCK_BYTES - 1) / REPLY_BLOCK_BYTES));
+    field_add(line, "omem", (int64_t)output);
+    field_add(line, "tot-mem", CLIENT_BYTES + input + (int64_t)output);
+    text_add(line, output != 0 ? " events=rw" : " events=r");
+}
+
+static void client_add(const struct query *query, const struct store_client *client,
+                       struct text *line)
+{
+    const struct world *world = query->world;
+    const struct visitor *visitor = visitor_at(query, client);
+    uint32_t peer = tcp_peer(world, client->connection, query->id),
+             now_s = (uint32_t)clock_s(world);
+    bool room = pubsub_is_subscriber(world, query->id, client->connection);
+    bool hears = !room && watched_is_subscriber(world, query->id, client->connection);
+    text_clear(line);
+    text_printf(line, "id=%u addr=", client->number);
+    peer_add(query, client->connection, line);
+    local_add(query, (uint32_t)(client - client_at(query, 0)), line);
+    text_add(line, " name=");
+    if (visitor != NULL && visitor->name_bytes != 0)
+        text_add(line, arena_at(&world->region, visitor->name));
+    else if (visitor == NULL)
+        text_add(line, peer != 0 ? component_at(world, peer)->name : "");
+    field_add(line, "age", now_s - client->since_s);
+    field_add(line, "idle", now_s - client->heard_s);
+    flags_add(query, client, line);
+    field_add(line, "db", visitor != NULL ? visitor->database : 0);
+    field_add(line, "sub", visitor != NULL ? visitor->listening.channels.count : hears);
+    field_add(line, "psub", visitor != NULL ? visitor->listening.patterns.count : room);
+    field_add(line, "ssub", visitor != NULL ? visitor->shards.channels.count : 0);
+    field_add(line, "multi",
+              visitor != NULL && visitor->multi != 0 ? (int64_t)visitor->queue.count : -1);
+    buffers_add(line, now_s - client->heard_s, client->output);
+    text_add(line, " cmd=");
+    const struct redis_command *last = visitor == NULL ? NULL : command_numbered(visitor->last);
+    text_add_lower(line, last != NULL ? last->name : message_named(client->last));
+    text_add(line, " user=default");
+    const struct tracker *tracker = tracker_of(world, visitor);
+    field_add(line, "redir", tracker == NULL ? -1 : (int64_t)tracker->redirect.number);
+    field_add(line, "resp", visitor != NULL ? visitor->protocol : 2);
+    text_add_char(line, '\n');
+    line->at[line->used - 1] = '\n'; /* of a name that is too long for it, too */
+}
+
+/* The connection to its master is the replica's own, and stands in its list, too. */
+static void master_add(const struct query *query, struct text *line)
+{
+    const struct world *world = query->world;
+    const struct store *store = store_at(world, query->id);
+    const struct repl *repl = &store->repl;
+    text_clear(line);
+    if (repl->link == 0 || repl->state != LINK_CONNECTED)
+        return;
+    int64_t idle_s = (int64_t)(clock_s(world) - repl->heard_s);
+    text_printf(line, "id=0 addr=%s laddr=", REPL_ADDRESS(world, repl->master));
+    text_add_ip(line, tcp_address(world, component_at(world, query->id)->machine));
+    text_printf(line, ":%u", tcp_port(world, repl->link, query->id));
+    field_add(line, "fd", FIRST_DESCRIPTOR - 1);
+    text_add(line, " name=");
+    field_add(line, "idle", idle_s);
+    text_add(line, " flags=M db=0 sub=0 psub=0 ssub=0 multi=-1");
+    buffers_add(line, idle_s, 0);
+    text_add(line, " cmd=NULL user=(superuser) redir=-1 resp=2\n");
+}
+
+/* `tell` has no connection: it is listed as a redis-cli on the store's own machine. */
+static void asker_add(const struct query *query, struct text *line)
+{
+    const struct store *store = store_at(query->world, query->id);
+    text_clear(line);
+    text_printf(line, "id=%" PRIu64 " addr=127.0.0.1:50788 laddr=127.0.0.1:%u",
+                store->connections_received + 3, component_port(query->world, query->id));
+    field_add(line, "fd", FIRST_DESCRIPTOR + store->clients.count);
+    text_add(line, " name= age=0 idle=0 flags=N db=0 sub=0 psub=0 ssub=0 multi=-1 qbuf=26 "
+                   "qbuf-free=20448 argv-mem=10 multi-mem=0 rbs=16384 rbp=16384 obl=0 oll=0 omem=0 "
+                   "tot-mem=37658 events=r cmd=client|list user=default redir=-1 resp=2\n");
+}
+
+/* --- LIST, INFO --------------------------------------------------------------------------------
+ */
+
+static bool is_asked(const struct query *query, const struct store_client *client)
+{
+    int64_t number;
+    for (uint32_t i = 3; i < query->count; i++)
+        if (string_number(query->words[i], &number) && number == client->number)
+            return true;
+    return false;
+}
+
+/* LIST TYPE type, LIST ID id ...; false: the answer has the error. */
+static bool list_read(struct query *query, enum client_type *type, bool *by_id)
+{
+    int64_t number;
+    *by_id = query->count > 3 && query_is(query, 2, "ID");
+    if (query->count == 4 && query_is(query, 2, "TYPE"))
+        return type_read(query, 3, type);
+    for (uint32_t i = 3; *by_id && i < query->count; i++) {
+        if (string_number(query->words[i], &number) && number >= 1)
+            continue;
+        return query_refuse(query, "ERR Invalid client ID");
+    }
+    if (*by_id || query->count == 2)
+        return true;
+    return query_refuse(query, syntax_error);
+}
+
+void redis_client_list(struct query *query)
+{
+    char buffer[LINE_BYTES];
+    struct text line = TEXT(buffer);
+    enum client_type type = TYPE_ALL;
+    bool by_id;
+    if (!list_read(query, &type, &by_id))
+        return;
+    uint32_t begun = query->reply->used;
+    if (!by_id && (type == TYPE_ALL || type == TYPE_MASTER)) {
+        master_add(query, &line);
+        reply_raw(query->reply, buffer, (uint32_t)line.used);
+    }
+    for (uint32_t i = 0; i < store_at(query->world, query->id)->clients.count; i++) {
+        const struct store_client *client = client_at(query, i);
+        if ((by_id && !is_asked(query, client)) ||
+            (type != TYPE_ALL && type_of(query, client) != type))
+            continue;
+        client_add(query, client, &line);
+        reply_raw(query->reply, buffer, (uint32_t)line.used);
+    }
+    if (!by_id && (type == TYPE_ALL || type == TYPE_NORMAL) &&
+        client_find(query->world, query->id, query->visitor->connection) == NULL) {
+        asker_add(query, &line);
+        reply_raw(query->reply, buffer, (uint32_t)line.used);
+    }
+    reply_verbatim_end(query->reply, begun);
+}
+
+void redis_client_info(struct query *query)
+{
+    char buffer[LINE_BYTES];
+    struct text line = TEXT_CLEARED(buffer);
+    const struct store_client *client =
+        client_find(query->world, query->id, query->visitor->connection);
+    if (client != NULL)
+        client_add(query, client, &line);
+    reply_verbatim(query->reply, (struct string){buffer, (uint32_t)line.used});
+}
+
+/* --- KILL --------------------------------------------------------------------------------------
+ */
+
+struct victims {
+    int64_t number; /* 0: any */
+    enum client_type type;
+    const struct string *address; /* NULL: any */
+    const struct string *to;      /* the store's own address; NULL: any */
+    bool itself;                  /* who asks, too */
+};
+
+static bool victims_read(struct query *query, struct victims *victims)
+{
+    if (query->count == 3) {
+        victims->address = &query->words[2];
+        victims->itself = true;
+        return true;
+    }
+    for (uint32_t i = 2; i < query->count; i += 2) {
+        bool more = i + 1 < query->count, yes = query_is(query, i + 1, "yes");
+        if (more && query_is(query, i, "ID")) {
+            if (!string_number(query->words[i + 1], &victims->number) || victims->number < 1)
+                return query_refuse(query, "ERR client-id should be greater than 0");
+        } else if (more && query_is(query, i, "TYPE")) {
+            if (!type_read(query, i + 1, &victims->type))
+                return false;
+        } else if (more && query_is(query, i, "ADDR")) {
+            victims->address = &query->words[i + 1];
+        } else if (more && query_is(query, i, "LADDR")) {
+            victims->to = &query->words[i + 1];
+        } else if (more && query_is(query, i, "USER")) {
+            if (!string_equals(query->words[i + 1], string_of("default"))) {
+                reply_error_of(query->reply, "ERR No such user '{0}'", query->words[i + 1],
+                               query->words[i + 1]);
+                return false;
+            }
+        } else if (more && query_is(query, i, "SKIPME") && (yes || query_is(query, i + 1, "no"))) {
+            victims->itself = !yes;
+        } else {
+            return query_refuse(query, syntax_error);
+        }
+    }
+    return true;
+}
+
+static bool is_victim(const struct query *query, const struct store_client *client,
+                      const struct victims *victims)
+{
+    char address[32] = "", own[32];
+    peer_add(query, client->connection, &TEXT(address));
+    query_address_add(&TEXT(own), query, query->id);
+    return (victims->number == 0 || client->number == victims->number) &&
+           (victims->type == TYPE_ALL || type_of(query, client) == victims->type) &&
+           (victims->address == NULL || string_equals(*victims->address, string_of(address))) &&
+           (victims->to == NULL || string_equals(*victims->to, string_of(own))) &&
+           (victims->itself || client->connection != query->visitor->connection);
+}
+
+static bool master_killed(const struct query *query, const struct victims *victims)
+{
+    const struct repl *repl = &store_at(query->world, query->id)->repl;
+    bool its = repl->link != 0 && victims->number == 0 && victims->address == NULL &&
+               victims->to == NULL && (victims->type == TYPE_MASTER || victims->type == TYPE_ALL);
+    if (!its)
+        return false;
+    repl_link_close(query->world, query->id);
+    repl_connect(query->world, query->id); /* replicationHandleMasterDisconnection: at once */
+    return true;
+}
+
+void redis_client_kill(struct query *query)
+{
+    struct victims victims = {0};
+    int64_t killed = 0;
+    if (!victims_read(query, &victims))
+        return;
+    for (uint32_t i = store_at(query->world, query->id)->clients.count; i-- > 0;) {
+        const struct store_client *client = client_at(query, i);
+        uint32_t connection = client->connection;
+        if (!is_victim(query, client, &victims))
+            continue;
+        killed++;
+        if (connection == query->visitor->connection) { /* it is told before */
+            query->visitor->closes = 1;
+            continue;
+        }
+        loop_closed(query->world, query->id, connection);
+        tcp_close(query->world, connection, query->id);
+    }
+    killed += master_killed(query, &victims);
+    if (query->count != 3)
+        reply_integer(query->reply, killed);
+    else if (killed == 0)
+        reply_error(query->reply, "ERR No such client");
+    else
+        reply_status(query->reply, "OK");
+}
+
+/* Who waits for an element gets the answer of its timeout, or an error. */
+void redis_client_unblock(struct query *query)
+{
+    bool with_error = query_is(query, 3, "ERROR");
+    int64_t number;
+    if (query->count > 4 || (query->count == 4 && !with_error && !query_is(query, 3, "TIMEOUT"))) {
+        reply_error(query->reply, "ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR");
+        return;
+    }
+    if (!query_number(query, 2, &number))
+        return;
+    for (uint32_t i = 0; i < store_at(query->world, query->id)->clients.count; i++) {
+        const struct store_client *client = client_at(query, i);
+        if (client->number != number)
+            continue;
+        reply_integer(query->reply,
+                      waiting_unblock(query->world, query->id, client->connection, with_error));
+        return;
+    }
+    reply_integer(query->reply, 0);
+}

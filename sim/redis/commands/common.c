@@ -1,0 +1,154 @@
+/* What two strings have in common, in its order: LCS (t_string.c of Redis 7.0). */
+#include "sim/redis/commands/query.h"
+
+#define TABLE_MOST (512ull << 20) /* proto-max-bulk-len */
+#define TABLE_ROOM (64ull << 20)  /* what a world gives for it */
+#define CELL_NS    1u
+
+struct common {
+    struct string a, b;
+    const uint32_t *lengths; /* of what the first i bytes of a and j of b have: row i, column j */
+    int64_t least;           /* shorter matches are not said */
+    bool length, places, with_lengths;
+};
+
+static bool options_read(struct query *query, struct common *common)
+{
+    for (uint32_t i = 3; i < query->count; i++) {
+        if (query_is(query, i, "IDX")) {
+            common->places = true;
+        } else if (query_is(query, i, "LEN")) {
+            common->length = true;
+        } else if (query_is(query, i, "WITHMATCHLEN")) {
+            common->with_lengths = true;
+        } else if (query_is(query, i, "MINMATCHLEN") && i + 1 < query->count) {
+            if (!query_number(query, ++i, &common->least))
+                return false;
+        } else {
+            return query_refuse(query, syntax_error);
+        }
+    }
+    if (!common->length || !common->places)
+        return true;
+    return query_refuse(query, "ERR If you want both the length and indexes, please just use IDX.");
+}
+
+static uint32_t length_at(const struct common *common, uint32_t i, uint32_t j)
+{
+    return common->lengths[(uint64_t)i * (common->b.bytes + 1) + j];
+}
+
+static void table_fill(uint32_t *lengths, struct string a, struct string b)
+{
+    uint64_t row = (uint64_t)b.bytes + 1;
+    for (uint32_t i = 1; i <= a.bytes; i++)
+        for (uint32_t j = 1; j <= b.bytes; j++) {
+            uint32_t *at = lengths + i * row + j;
+            uint32_t up = *(at - row), left = *(at - 1);
+            *at = a.at[i - 1] == b.at[j - 1] ? *(at - row - 1) + 1 : up > left ? up : left;
+        }
+}
+
+static void match_reply(struct reply *reply, const struct common *common, uint32_t i, uint32_t j,
+                        uint32_t bytes)
+{
+    reply_array(reply, common->with_lengths ? 3 : 2);
+    reply_array(reply, 2);
+    reply_integer(reply, i);
+    reply_integer(reply, (int64_t)i + bytes - 1);
+    reply_array(reply, 2);
+    reply_integer(reply, j);
+    reply_integer(reply, (int64_t)j + bytes - 1);
+    if (common->with_lengths)
+        reply_integer(reply, bytes);
+}
+
+/* From the ends back: returns how many matches there are, says them when places are asked for, and
+ * writes the common bytes to `to`. */
+static uint32_t matches_find(struct reply *reply, const struct common *common, char *to)
+{
+    uint32_t i = common->a.bytes, j = common->b.bytes, bytes = 0, count = 0;
+    uint32_t left = length_at(common, i, j);
+    while (i > 0 && j > 0) {
+        bool same = common->a.at[i - 1] == common->b.at[j - 1];
+        uint32_t from_i = i, from_j = j;
+        if (same) {
+            to[--left] = common->a.at[i - 1];
+            bytes++;
+            from_i = --i;
+            from_j = --j;
+        } else if (length_at(common, i - 1, j) > length_at(common, i, j - 1)) {
+            i--;
+        } else {
+            j--;
+        }
+        if (bytes == 0 || (same && i > 0 && j > 0))
+            continue;
+        if (common->places && bytes >= common->least) {
+            match_reply(reply, common, from_i, from_j, bytes);
+            count++;
+        }
+        bytes = 0;
+    }
+    return count;
+}
+
+static void common_reply(struct query *query, const struct common *common)
+{
+    struct message scratch = {0};
+    uint32_t bytes = length_at(common, common->a.bytes, common->b.bytes);
+    char *found = payload_write(query->world, &scratch, bytes + 1);
+    if (found == NULL)
+        return;
+    if (common->length) {
+        reply_integer(query->reply, bytes);
+    } else if (!common->places) {
+        matches_find(query->reply, common, found);
+        reply_word(query->reply, (struct string){found, bytes});
+    } else {
+        reply_map(query->reply, 2);
+        reply_words(query->reply, "matches");
+        uint32_t begun = reply_array_begin(query->reply);
+        reply_array_end(query->reply, begun, matches_find(query->reply, common, found));
+        reply_words(query->reply, "len");
+        reply_integer(query->reply, bytes);
+    }
+}
+
+static bool string_read(struct query *query, uint32_t i, struct string *value)
+{
+    const struct key_row *row = query_row(query, query->words[i], NULL);
+    enum object_type type = key_type(query->world, query_keys(query), row);
+    *value = (struct string){"", 0};
+    if (type == OBJECT_STRING)
+        *value = key_string(query->world, query_keys(query), row);
+    if (type == OBJECT_NONE || type == OBJECT_STRING)
+        return true;
+    return query_refuse(query, "ERR The specified keys must contain string values");
+}
+
+void redis_lcs(struct query *query)
+{
+    struct region *region = &query->world->region;
+    struct common common = {0};
+    if (!string_read(query, 1, &common.a) || !string_read(query, 2, &common.b) ||
+        !options_read(query, &common))
+        return;
+    uint64_t cells = ((uint64_t)common.a.bytes + 1) * ((uint64_t)common.b.bytes + 1);
+    if (cells > TABLE_ROOM / sizeof(uint32_t)) {
+        reply_error(query->reply,
+                    cells > TABLE_MOST / sizeof(uint32_t)
+                        ? "ERR Insufficient memory, transient memory for LCS exceeds "
+                          "proto-max-bulk-len"
+                        : "ERR Insufficient memory, failed allocating transient memory for LCS");
+        return;
+    }
+    ref table = arena_take(region, cells * sizeof(uint32_t));
+    if (table == 0)
+        return;
+    table_fill(arena_at(region, table), common.a, common.b);
+    common.lengths = arena_at(region, table);
+    common_reply(query, &common);
+    arena_give(region, table, cells * sizeof(uint32_t));
+    query->cost_ns += cells * CELL_NS;
+}

@@ -1,0 +1,282 @@
+/* Commands about the connection itself (networking.c, server.c and acl.c of Redis 7.0). */
+#include "sim/redis/commands/tracking.h"
+
+/* Who subscribed gets a message, in version 2. */
+void redis_ping(struct query *query)
+{
+    if (query->count > 2) {
+        reply_error(query->reply, "ERR wrong number of arguments for 'ping' command");
+    } else if (visitor_listens(query->visitor) && query->visitor->protocol == 2) {
+        reply_array(query->reply, 2);
+        reply_words(query->reply, "pong");
+        reply_word(query->reply, query_word(query, 1));
+    } else if (query->count == 2) {
+        reply_word(query->reply, query->words[1]);
+    } else {
+        reply_status(query->reply, "PONG");
+    }
+}
+
+void redis_echo(struct query *query)
+{
+    reply_word(query->reply, query->words[1]);
+}
+
+bool query_database(struct query *query, uint32_t i, uint32_t *database)
+{
+    int64_t index;
+    bool selects = query->row->run == redis_select,
+         cluster = store_at(query->world, query->id)->cluster != 0;
+    if (!query_number(query, i, &index))
+        return false;
+    if (index > INT32_MAX || index < INT32_MIN) {
+        reply_error(query->reply,
+                    "ERR value is out of range, value must between -2147483648 and 2147483647");
+    } else if (selects && cluster && index != 0) {
+        reply_error(query->reply, "ERR SELECT is not allowed in cluster mode");
+    } else if (index < 0 || index >= (cluster ? 1 : DATABASES)) { /* a cluster has one */
+        reply_error(query->reply, "ERR DB index is out of range");
+    } else {
+        *database = (uint32_t)index;
+        return true;
+    }
+    return false;
+}
+
+void redis_select(struct query *query)
+{
+    if (query_database(query, 1, &query->visitor->database))
+        reply_status(query->reply, "OK");
+}
+
+/* Whole seconds and microseconds. */
+void redis_time(struct query *query)
+{
+    uint64_t us = query->world->now_ns / US_NS + query_date_ms(query) * 1000;
+    reply_array(query->reply, 2);
+    reply_number_word(query->reply, (int64_t)(us / 1000000));
+    reply_number_word(query->reply, (int64_t)(us % 1000000));
+}
+
+void redis_quit(struct query *query)
+{
+    query->visitor->closes = 1;
+    reply_status(query->reply, "OK");
+}
+
+/* --- its name ----------------------------------------------------------------------------------
+ */
+
+static void name_put(struct query *query, struct string name)
+{
+    struct region *region = &query->world->region;
+    struct visitor *visitor = query->visitor;
+    if (visitor->connection == 0)
+        return; /* `tell`: its visit is over with this command */
+    if (visitor->name_bytes != 0)
+        arena_give(region, visitor->name, (uint64_t)visitor->name_bytes + 1);
+    visitor->name_bytes = 0;
+    visitor->name = name.bytes == 0 ? 0 : arena_take(region, (uint64_t)name.bytes + 1);
+    if (visitor->name == 0)
+        return;
+    memcpy(arena_at(region, visitor->name), name.at, name.bytes);
+    visitor->name_bytes = name.bytes;
+}
+
+/* validateClientAttr: CLIENT LIST has to stay readable. */
+static bool is_readable(struct string word)
+{
+    for (uint32_t i = 0; i < word.bytes; i++)
+        if (word.at[i] < '!' || word.at[i] > '~')
+            return false;
+    return true;
+}
+
+static bool name_take(struct query *query, struct string name)
+{
+    if (!is_readable(name))
+        return query_refuse(
+            query, "ERR Client names cannot contain spaces, newlines or special characters.");
+    name_put(query, name);
+    return true;
+}
+
+void redis_client_setname(struct query *query)
+{
+    if (name_take(query, query->words[2]))
+        reply_status(query->reply, "OK");
+}
+
+void redis_client_getname(struct query *query)
+{
+    const struct visitor *visitor = query->visitor;
+    if (visitor->name_bytes == 0)
+        reply_nil(query->reply);
+    else
+        reply_word(query->reply, (struct string){arena_at(&query->world->region, visitor->name),
+                                                 visitor->name_bytes});
+}
+
+/* Of Redis 7.2: libraries introduce themselves by it, and some end when it is refused. */
+void redis_client_setinfo(struct query *query)
+{
+    bool name = query_is(query, 2, "LIB-NAME");
+    if (!name && !query_is(query, 2, "LIB-VER"))
+        reply_error_of(query->reply, "ERR Unrecognized option '{0}'", query->words[2],
+                       query->words[2]);
+    else if (!is_readable(query->words[3]))
+        reply_error_of(query->reply,
+                       "ERR {0} cannot contain spaces, newlines or special characters.",
+                       string_of(name ? "lib-name" : "lib-ver"), query->words[3]);
+    else
+        reply_status(query->reply, "OK");
+}
+
+void redis_client_id(struct query *query)
+{
+    reply_integer(query->reply, query->visitor->number);
+}
+
+/* --- logging in: the user `default` has no password --------------------------------------------
+ */
+
+static bool user_good(struct query *query, struct string user)
+{
+    static const struct string name = {"default", 7};
+    if (string_equals(user, name))
+        return true;
+    return query_refuse(query, "WRONGPASS invalid username-password pair or user is disabled.");
+}
+
+void redis_auth(struct query *query)
+{
+    if (query->count > 3)
+        reply_error(query->reply, syntax_error);
+    else if (query->count == 2)
+        reply_error(query->reply,
+                    "ERR AUTH <password> called without any password configured for the default "
+                    "user. Are you sure your configuration is correct?");
+    else if (user_good(query, query->words[1]))
+        reply_status(query->reply, "OK");
+}
+
+/* --- HELLO -------------------------------------------------------------------------------------
+ */
+
+static bool hello_options(struct query *query)
+{
+    for (uint32_t i = 2; i < query->count; i++) {
+        uint32_t more = query->count - 1 - i;
+        if (more >= 2 && query_is(query, i, "AUTH")) {
+            if (!user_good(query, query->words[i + 1]))
+                return false;
+            i += 2;
+        } else if (more >= 1 && query_is(query, i, "SETNAME")) {
+            if (!name_take(query, query->words[++i]))
+                return false;
+        } else {
+            reply_error_of(query->reply, "ERR Syntax error in HELLO option '{0}'", query->words[i],
+                           query->words[i]);
+            return false;
+        }
+    }
+    return true;
+}
+
+void redis_hello(struct query *query)
+{
+    struct reply *reply = query->reply;
+    const struct store *store = store_at(query->world, query->id);
+    int64_t version = query->visitor->protocol;
+    if (query->count > 1 && !reply_version(reply, query->words[1], &version))
+        return;
+    if (!hello_options(query))
+        return;
+    if (query->visitor->connection != 0) /* `tell` shows version 2 */
+        query->visitor->protocol = reply->protocol = (uint32_t)version;
+    reply_map(reply, 7);
+    reply_words(reply, "server");
+    reply_words(reply, "redis");
+    reply_words(reply, "version");
+    reply_words(reply, "7.0.15");
+    reply_words(reply, "proto");
+    reply_integer(reply, version);
+    reply_words(reply, "id");
+    reply_integer(reply, query->visitor->number);
+    reply_words(reply, "mode");
+    reply_words(reply, store->cluster != 0 ? "cluster" : "standalone");
+    reply_words(reply, "role");
+    reply_words(reply, store->repl.master != 0 ? "replica" : "master");
+    reply_words(reply, "modules");
+    reply_array(reply, 0);
+}
+
+/* resetCommand */
+void redis_reset(struct query *query)
+{
+    struct visitor *visitor = query->visitor;
+    transaction_forget(query->world, query->id, visitor);
+    subscriptions_forget(query->world, query->id, visitor);
+    tracker_forget(query->world, query->id, visitor);
+    store_at(query->world, query->id)->visitors.monitors -= visitor->monitors;
+    visitor->monitors = visitor->reads_only = visitor->mute = visitor->database = 0;
+    visitor->protocol = query->reply->protocol = 2;
+    name_put(query, string_of(""));
+    reply_status(query->reply, "RESET");
+}
+
+/* --- what it gets ------------------------------------------------------------------------------
+ */
+
+void redis_client_reply(struct query *query)
+{
+    struct visitor *visitor = query->visitor;
+    if (query_is(query, 2, "ON")) {
+        visitor->mute = MUTE_NOTHING;
+        reply_status(query->reply, "OK");
+    } else if (query_is(query, 2, "OFF")) {
+        visitor->mute = MUTE_ALL;
+    } else if (query_is(query, 2, "SKIP")) {
+        visitor->mute = visitor->mute == MUTE_ALL ? MUTE_ALL : MUTE_NEXT;
+    } else {
+        reply_error(query->reply, syntax_error);
+    }
+}
+
+/* maxmemory-clients is 0: nobody is closed for its buffers. */
+void redis_client_no_evict(struct query *query)
+{
+    bool good = query_is(query, 2, "ON") || query_is(query, 2, "OFF");
+    if (good)
+        reply_status(query->reply, "OK");
+    else
+        reply_error(query->reply, syntax_error);
+}
+
+/* --- PAUSE -------------------------------------------------------------------------------------
+ */
+
+void redis_client_pause(struct query *query)
+{
+    const int64_t most = 1000000000000; /* what the clock can hold */
+    bool write = query_is(query, 3, "WRITE");
+    int64_t ms;
+    if (query->count > 4) {
+        reply_wrong_words(query);
+    } else if (query->count == 4 && !write && !query_is(query, 3, "ALL")) {
+        reply_error(query->reply, "ERR CLIENT PAUSE mode must be WRITE or ALL");
+    } else if (!string_number(query->words[2], &ms)) {
+        reply_error(query->reply, "ERR timeout is not an integer or out of range");
+    } else if (ms < 0) {
+        reply_error(query->reply, "ERR timeout is negative");
+    } else {
+        pause_begin(query->world, query->id, (uint64_t)(ms < most ? ms : most), !write);
+        reply_status(query->reply, "OK");
+    }
+}
+
+void redis_client_unpause(struct query *query)
+{
+    pause_end(query->world, query->id);
+    reply_status(query->reply, "OK");
+}

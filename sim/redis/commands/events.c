@@ -1,0 +1,242 @@
+/*
+ * Keyspace notifications: what happens to keys, as messages of Pub/Sub (notify.c of Redis 7.0).
+ * notify-keyspace-events chooses which.
+ */
+#include <string.h>
+
+#include "sim/redis/commands/query.h"
+
+/* The letters of notify-keyspace-events; all but `n` and `m` are in A. */
+#define CLASSES "g$lshzxetdn"
+#define PLACES  "KEm"
+#define IN_ALL  10u
+
+const char *events_read(const char *words, char flags[EVENT_FLAGS_BYTES])
+{
+    struct text text = {.at = flags, .bytes = EVENT_FLAGS_BYTES};
+    uint32_t seen = 0;
+    text_clear(&text);
+    for (const char *c = words; *c != '\0'; c++)
+        if (strchr("A" CLASSES PLACES, *c) == NULL)
+            return "Invalid event class character. Use 'Ag$lshzxeKEtmdn'.";
+    for (uint32_t i = 0; i < IN_ALL; i++)
+        seen += strchr(words, CLASSES[i]) != NULL;
+    bool all = seen == IN_ALL || strchr(words, 'A') != NULL;
+    if (all)
+        text_add_char(&text, 'A');
+    for (const char *c = CLASSES PLACES; *c != '\0'; c++)
+        if (strchr(words, *c) != NULL && (!all || strchr(PLACES, *c) != NULL))
+            text_add_char(&text, *c);
+    return NULL;
+}
+
+/* --- saying it ----------------------------------------------------------------------------------
+ */
+
+static void event_say(struct world *world, uint32_t id, char class, const char *event, uint32_t key)
+{
+    const char *flags = parameter_text(world, id, STORE_NOTIFY);
+    char numbered[KEY_NAME_BYTES];
+    struct message scratch = {0};
+    struct string name = key_name(world, key, numbered);
+    bool in_all = class != 'n' && strchr(flags, 'A') != NULL;
+    char *channel = payload_write(world, &scratch, name.bytes + 40);
+    if (channel == NULL || (!in_all && strchr(flags, class) == NULL))
+        return;
+    struct text text = {.at = channel, .bytes = 40};
+    if (strchr(flags, 'K') != NULL) {
+        text_add(&text, "__keyspace@");
+        text_add_u64(&text, key_database(world, key));
+        text_add(&text, "__:");
+        memcpy(channel + text.used, name.at, name.bytes); /* of any bytes */
+        channels_hear(world, id, (struct string){channel, (uint32_t)text.used + name.bytes},
+                      string_of(event));
+    }
+    if (strchr(flags, 'E') != NULL) {
+        text_clear(&text);
+        text_add(&text, "__keyevent@");
+        text_add_u64(&text, key_database(world, key));
+        text_add(&text, "__:");
+        text_add(&text, event);
+        channels_hear(world, id, (struct string){channel, (uint32_t)text.used}, name);
+    }
+}
+
+/* --- what it is called --------------------------------------------------------------------------
+ */
+
+/* Most events have the name of their command. */
+static const struct {
+    const char *command, *event;
+} names[] = {
+    {"BLMOVE", "lpop"}, {"BLMPOP", "lpop"},    {"BRPOPLPUSH", "rpop"},  {"LMOVE", "lpop"},
+    {"LMPOP", "lpop"},  {"RPOPLPUSH", "rpop"}, {"SMOVE", "srem"},       {"BLPOP", "lpop"},
+    {"BRPOP", "rpop"},  {"BZMPOP", "zpopmin"}, {"BZPOPMAX", "zpopmax"}, {"BZPOPMIN", "zpopmin"},
+    {"DECR", "incrby"}, {"DECRBY", "incrby"},  {"GETSET", "set"},       {"HMSET", "hset"},
+    {"HSETNX", "hset"}, {"INCR", "incrby"},    {"LPUSHX", "lpush"},     {"MSET", "set"},
+    {"MSETNX", "set"},  {"PSETEX", "set"},     {"RPUSHX", "rpush"},     {"SETEX", "set"},
+    {"SETNX", "set"},   {"ZINCRBY", "zincr"},  {"ZMPOP", "zpopmin"},    {"BITFIELD", "setbit"},
+    {"BITOP", "set"},   {"GEOADD", "zadd"},    {"PFMERGE", "pfadd"}};
+
+/* Those that change two keys, or one end or the other: the edit says it. */
+static const char by_edit[] = " BLMOVE BLMPOP BRPOPLPUSH LMOVE LMPOP RPOPLPUSH SMOVE ";
+/* Those that only delete, whatever the key was. */
+static const char deletes[] =
+    " BITOP GEORADIUS GEORADIUSBYMEMBER GEOSEARCHSTORE"
+    " DEL EXPIRE EXPIREAT GETDEL GETEX PEXPIRE PEXPIREAT SDIFFSTORE SET SINTERSTORE "
+    "SUNIONSTORE UNLINK ZDIFFSTORE ZINTERSTORE ZRANGESTORE ZUNIONSTORE ";
+
+/* Those that put another value in its place, or say nothing of single keys: that it went is no
+ * event. */
+static const char replaces[] =
+    " GEORADIUS GEORADIUSBYMEMBER GEOSEARCHSTORE"
+    " FLUSHALL FLUSHDB SDIFFSTORE SINTERSTORE SORT SUNIONSTORE ZDIFFSTORE "
+    "ZINTERSTORE ZRANGESTORE ZUNIONSTORE ";
+
+static bool is_in(const char *list, const char *name)
+{
+    char word[40];
+    struct text text = TEXT(word);
+    text_add_char(&text, ' ');
+    text_add(&text, name);
+    text_add_char(&text, ' ');
+    return strstr(list, word) != NULL;
+}
+
+/* What was done to the value; `command`: NULL, a simulated client's or the master's. */
+static void value_words(struct text *text, const struct world *world,
+                        const struct redis_command *command, const struct journal_entry *entry,
+                        uint32_t position)
+{
+    bool edits = entry->op == OP_EDIT;
+    const char *name = entry->op == OP_INCR ? "incrby" : "set";
+    if (edits)
+        name = edit_command(edit_unpack(journal_text(world, position), entry->value_bytes).op);
+    if (command != NULL && !(edits && is_in(by_edit, command->name)))
+        name = command->name;
+    for (unsigned i = 0; i < sizeof names / sizeof *names; i++)
+        if (strcmp(names[i].command, name) == 0)
+            name = names[i].event;
+    text_clear(text);
+    text_add_lower(text, strncmp(name, "GEORADIUS", 9) == 0 ? "georadiusstore" : name);
+}
+
+static const char classes[] = {[OBJECT_STRING] = '$', [OBJECT_LIST] = 'l', [OBJECT_SET] = 's',
+                               [OBJECT_ZSET] = 'z',   [OBJECT_HASH] = 'h', [OBJECT_STREAM] = 't'};
+
+/* --- what happened ------------------------------------------------------------------------------
+ */
+
+enum object_type events_before(struct world *world, uint32_t id, const struct journal_entry *entry)
+{
+    const struct store *store = store_at(world, id);
+    bool heard = store->visitors.listeners != 0 && entry->op != OP_FLUSH && entry->op != OP_EXEC &&
+                 parameter_text(world, id, STORE_NOTIFY)[0] != '\0';
+    return heard ? key_type(world, &store->keys, key_row(world, &store->keys, entry->key))
+                 : OBJECT_TYPES;
+}
+
+/* An edit of a stream names its event.  Deliveries have none. */
+static bool stream_words(struct text *event, const struct redis_command *command, enum edit_op op)
+{
+    text_clear(event);
+    text_add_lower(event, edit_command(op));
+    return op != EDIT_XCLAIM && op != EDIT_XACK &&
+           (op != EDIT_XGROUP_SETID || command == NULL || command->run == redis_xgroup_set);
+}
+
+static void value_changed(struct world *world, uint32_t id, enum object_type before,
+                          const struct journal_entry *entry, uint32_t position)
+{
+    const struct redis_command *command = command_numbered(store_at(world, id)->asked.command);
+    const struct keyspace *keys = &store_at(world, id)->keys;
+    char words[32];
+    struct text event = TEXT(words);
+    value_words(&event, world, command, entry, position);
+    char class = classes[key_type(world, keys, key_row(world, keys, entry->key))];
+    if (strcmp(words, "pfcount") == 0) /* it only kept its count */
+        return;
+    if (before == OBJECT_NONE)
+        event_say(world, id, 'n', "new", entry->key);
+    if (key_type(world, keys, key_row(world, keys, entry->key)) != OBJECT_STREAM ||
+        stream_words(&event, command,
+                     edit_unpack(journal_text(world, position), entry->value_bytes).op))
+        event_say(world, id, class, words, entry->key);
+}
+
+/* A command that takes the last element says first what it took. */
+static void key_deleted(struct world *world, uint32_t id, enum object_type before,
+                        const struct journal_entry *entry)
+{
+    const struct redis_command *command = command_numbered(store_at(world, id)->asked.command);
+    char words[32];
+    struct text event = TEXT(words);
+    if (command != NULL && (entry->flags & ENTRY_MORE) != 0 && is_in(replaces, command->name))
+        return;
+    if (command != NULL && command->run == redis_flushall)
+        return;
+    if (command != NULL && !is_in(deletes, command->name)) {
+        value_words(&event, world, command, &(struct journal_entry){.op = OP_DEL}, 0);
+        event_say(world, id, classes[before], words, entry->key);
+    }
+    event_say(world, id, 'g', "del", entry->key);
+}
+
+/* RENAME, MOVE and COPY build the new key from many entries, and have their events at the last.
+ * That of RENAME and MOVE deletes the old key.  False: the entry is not of such a command. */
+static bool key_copied(struct world *world, uint32_t id, enum object_type before,
+                       const struct journal_entry *entry, uint32_t position)
+{
+    const struct redis_command *command = command_numbered(store_at(world, id)->asked.command);
+    if (command == NULL || entry->op == OP_EXPIRED || entry->op == OP_EVICT ||
+        (command->run != redis_rename && command->run != redis_move && command->run != redis_copy))
+        return false;
+    if (before == OBJECT_NONE)
+        event_say(world, id, 'n', "new", entry->key);
+    if ((entry->flags & ENTRY_MORE) != 0)
+        return true;
+    if (command->run == redis_copy) {
+        event_say(world, id, 'g', "copy_to", entry->key);
+        return true;
+    }
+    bool moves = command->run == redis_move;
+    event_say(world, id, 'g', moves ? "move_from" : "rename_from", entry->key);
+    event_say(world, id, 'g', moves ? "move_to" : "rename_to",
+              journal_entry(world, position - 1)->key);
+    return true;
+}
+
+void events_after(struct world *world, uint32_t id, enum object_type before,
+                  const struct journal_entry *entry, uint32_t position)
+{
+    if (before == OBJECT_TYPES || key_copied(world, id, before, entry, position))
+        return;
+    switch ((enum journal_op)entry->op) {
+    case OP_SET:
+    case OP_INCR:
+    case OP_EDIT:
+        value_changed(world, id, before, entry, position);
+        break;
+    case OP_DEL:
+        key_deleted(world, id, before, entry);
+        break;
+    case OP_EXPIRED:
+        event_say(world, id, 'x', "expired", entry->key);
+        break;
+    case OP_EVICT:
+        event_say(world, id, 'e', "evicted", entry->key);
+        break;
+    case OP_EXPIRE:
+        event_say(world, id, 'g', "expire", entry->key);
+        break;
+    case OP_PERSIST:
+        event_say(world, id, 'g', "persist", entry->key);
+        break;
+    case OP_FLUSH:
+    case OP_EXEC:
+    case OP_NONE:
+    case OP_RANGE:
+    case OP_OVERWRITES:
+        break;
+    }
+}

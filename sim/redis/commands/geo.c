@@ -1,0 +1,188 @@
+/* Places as members of a sorted set: GEOADD, GEOPOS, GEOHASH, GEODIST (Redis 7.0). */
+#include "sim/redis/object/decimal.h"
+#include "sim/redis/commands/geo.h"
+
+#define HASH_BYTES 24u /* of its digits */
+
+__extension__ typedef unsigned __int128 wide;
+
+/* --- numbers as text -------------------------------------------------------------------------- */
+
+/* Those too small for an exponent are 0 in all the decimals that are written here. */
+static struct decimal decimal_of_score(uint64_t score)
+{
+    int32_t exponent = (int32_t)(score >> 52 & 0x7ff);
+    return (struct decimal){.mantissa = exponent == 0 ? 0 : score << 11 | 1ull << 63,
+                            .exponent = exponent == 0 ? -200 : exponent - 1023 - 63,
+                            .negative = score >> 63 != 0,
+                            .infinite = exponent == 0x7ff};
+}
+
+/* As %f writes it. */
+static void six_decimals_add(struct text *text, uint64_t score)
+{
+    struct decimal number = decimal_of_score(score);
+    text_add(text, number.negative ? "-" : "");
+    number.negative = false;
+    if (number.infinite) {
+        text_add(text, "inf");
+    } else if (number.exponent >= 0) {
+        decimal_write(text, number);
+        text_add(text, ".000000");
+    } else {
+        int32_t shift = number.exponent < -100 ? 100 : -number.exponent;
+        wide exact = (wide)number.mantissa * 1000000;
+        wide units = (exact + ((wide)1 << (shift - 1)) - 1 + (exact >> shift & 1)) >> shift;
+        text_add_u64(text, (uint64_t)(units / 1000000));
+        text_add_char(text, '.');
+        text_add_padded(text, (uint64_t)(units % 1000000), 6);
+    }
+}
+
+static void reply_degrees(struct reply *reply, uint64_t degrees)
+{
+    char letters[32];
+    struct text text = TEXT_CLEARED(letters);
+    decimal_write(&text, decimal_of_score(degrees));
+    if (reply->protocol != 3) {
+        reply_words(reply, letters);
+        return;
+    }
+    reply_raw(reply, ",", 1);
+    reply_raw(reply, letters, (uint32_t)text.used);
+    reply_raw(reply, "\r\n", 2);
+}
+
+void reply_point(struct reply *reply, struct globe_point point)
+{
+    reply_array(reply, 2);
+    reply_degrees(reply, point.longitude);
+    reply_degrees(reply, point.latitude);
+}
+
+void reply_distance(struct reply *reply, uint64_t meters, enum globe_unit unit)
+{
+    char letters[32];
+    struct text text = TEXT(letters);
+    uint64_t units = globe_ten_thousandths(globe_in_unit(meters, unit));
+    text_add_u64(&text, units / 10000);
+    text_add_char(&text, '.');
+    text_add_padded(&text, units % 10000, 4);
+    reply_words(reply, letters);
+}
+
+bool geo_point_read(struct query *query, uint32_t i, struct globe_point *point)
+{
+    char words[700]; /* two numbers of 309 digits */
+    struct text text = TEXT_CLEARED(words);
+    if (!score_read(query->words[i], &point->longitude) ||
+        !score_read(query->words[i + 1], &point->latitude))
+        return query_refuse(query, "ERR value is not a valid float");
+    if (globe_has(*point))
+        return true;
+    text_add(&text, "ERR invalid longitude,latitude pair ");
+    six_decimals_add(&text, point->longitude);
+    text_add_char(&text, ',');
+    six_decimals_add(&text, point->latitude);
+    return query_refuse(query, words);
+}
+
+bool geo_unit_read(struct query *query, uint32_t i, enum globe_unit *unit)
+{
+    static const char *const names[GLOBE_UNITS] = {"M", "KM", "FT", "MI"};
+    for (*unit = GLOBE_M; *unit < GLOBE_UNITS; ++*unit)
+        if (query_is(query, i, names[*unit]))
+            return true;
+    return query_refuse(query, "ERR unsupported unit provided. please use M, KM, FT, MI");
+}
+
+/* --- commands --------------------------------------------------------------------------------- */
+
+/* It is a ZADD with geohashes as scores, also in the log. */
+void redis_geoadd(struct query *query)
+{
+    struct message scratch = {0};
+    uint32_t first = 2;
+    bool nx = false, xx = false;
+    for (; query_is(query, first, "NX") || query_is(query, first, "XX") ||
+           query_is(query, first, "CH");
+         first++) {
+        nx |= query_is(query, first, "NX");
+        xx |= query_is(query, first, "XX");
+    }
+    if ((query->count - first) % 3 != 0 || (nx && xx)) {
+        reply_error(query->reply, syntax_error);
+        return;
+    }
+    struct string *words = payload_write(query->world, &scratch,
+                                         query->count * (uint32_t)(sizeof *words + HASH_BYTES));
+    if (words == NULL)
+        return;
+    struct query zadd = *query;
+    zadd.words = words;
+    for (zadd.count = 0; zadd.count < first; zadd.count++)
+        words[zadd.count] = zadd.count == 0 ? string_of("ZADD") : query->words[zadd.count];
+    for (uint32_t i = first; i < query->count; i += 3) {
+        struct text text = {.at = (char *)(words + query->count) + (size_t)i * HASH_BYTES,
+                            .bytes = HASH_BYTES};
+        struct globe_point point;
+        if (!geo_point_read(query, i, &point))
+            return;
+        text_clear(&text);
+        text_add_i64(&text, globe_hash(point));
+        words[zadd.count++] = (struct string){text.at, (uint32_t)text.used};
+        words[zadd.count++] = query->words[i + 2];
+    }
+    redis_zadd(&zadd);
+    query->cost_ns = zadd.cost_ns;
+}
+
+static bool member_point(const struct query *query, const struct object *zset, uint32_t i,
+                         struct globe_point *point)
+{
+    uint64_t score;
+    if (zset == NULL || !zset_score(&query->world->region, zset, query->words[i], &score))
+        return false;
+    *point = globe_point_of(score);
+    return true;
+}
+
+/* And GEOHASH. */
+void redis_geopos(struct query *query)
+{
+    bool hashes = query_is(query, 0, "GEOHASH");
+    struct object *zset;
+    if (!query_object(query, 1, OBJECT_ZSET, &zset))
+        return;
+    reply_array(query->reply, query->count - 2);
+    for (uint32_t i = 2; i < query->count; i++) {
+        struct globe_point point;
+        char letters[GLOBE_LETTERS];
+        if (!member_point(query, zset, i, &point)) {
+            (hashes ? reply_nil : reply_nil_array)(query->reply);
+        } else if (hashes) {
+            globe_letters(point, letters);
+            reply_word(query->reply, (struct string){letters, GLOBE_LETTERS});
+        } else {
+            reply_point(query->reply, point);
+        }
+    }
+}
+
+void redis_geodist(struct query *query)
+{
+    enum globe_unit unit = GLOBE_M;
+    struct globe_point one, other;
+    struct object *zset;
+    if (query->count > 5) {
+        reply_error(query->reply, syntax_error);
+        return;
+    }
+    if ((query->count == 5 && !geo_unit_read(query, 4, &unit)) ||
+        !query_object(query, 1, OBJECT_ZSET, &zset))
+        return;
+    if (member_point(query, zset, 2, &one) && member_point(query, zset, 3, &other))
+        reply_distance(query->reply, globe_meters(one, other), unit);
+    else
+        reply_nil(query->reply);
+}

@@ -1,0 +1,16 @@
+/*
+ * What the GEO commands share.  Where a function returns false, the answer has the error.
+ */
+#ifndef SIM_REDIS_COMMANDS_GEO_H
+#define SIM_REDIS_COMMANDS_GEO_H
+
+#include "sim/redis/maths/geohash.h"
+#include "sim/redis/commands/zsets.h"
+
+/* Longitude and latitude, from the word `i` on. */
+bool geo_point_read(struct query *query, uint32_t i, struct globe_point *point);
+bool geo_unit_read(struct query *query, uint32_t i, enum globe_unit *unit);
+void reply_point(struct reply *reply, struct globe_point point);
+void reply_distance(struct reply *reply, uint64_t meters, enum globe_unit unit);
+
+#endif

@@ -1,0 +1,276 @@
+/* Members within a circle or a box: GEOSEARCH, GEORADIUS and their kin (Redis 7.0). */
+#include <string.h>
+
+#include "sim/redis/commands/geo.h"
+
+#define MEASURE_NS 100u /* CPU time for the distance of one member */
+
+/* The options that are one word, in the order of their names; then what other words said. */
+enum {
+    WITH_DIST = 1,
+    WITH_HASH = 2,
+    WITH_COORD = 4,
+    ANY = 8,
+    ASC = 16,
+    DESC = 32,
+    FROM_MEMBER = 64,
+    FROM_POINT = 128,
+    BY_RADIUS = 256,
+    BY_BOX = 512,
+    WITH = WITH_DIST | WITH_HASH | WITH_COORD
+};
+
+struct search {
+    struct query *query;
+    struct object *zset;
+    struct globe_shape shape;
+    unsigned options;
+    int64_t most;    /* COUNT; 0: all */
+    uint32_t target; /* the word that names the key for the result; 0: it is the answer */
+    bool stores_distance;
+    bool modern; /* GEOSEARCH and GEOSEARCHSTORE */
+};
+
+struct hit {
+    const struct member *member;
+    uint64_t meters;
+};
+
+/* --- the words: where a function returns false or 0, the answer has the error ----------------- */
+
+static bool fails(const struct search *search, const char *error)
+{
+    reply_error(search->query->reply, error);
+    return false;
+}
+
+static bool member_read(struct search *search, uint32_t i)
+{
+    const struct query *query = search->query;
+    uint64_t score;
+    if (search->zset == NULL)
+        return true;
+    if (!zset_score(&query->world->region, search->zset, query->words[i], &score))
+        return fails(search, "ERR could not decode requested zset member");
+    search->shape.middle = globe_point_of(score);
+    return true;
+}
+
+static bool size_read(struct search *search, uint32_t i, bool is_box)
+{
+    struct globe_shape *shape = &search->shape;
+    shape->is_box = is_box;
+    if (!score_read(search->query->words[i], &shape->width))
+        return fails(search, is_box ? "ERR need numeric width" : "ERR need numeric radius");
+    if (!score_read(search->query->words[i + is_box], &shape->height))
+        return fails(search, "ERR need numeric height");
+    if (score_rank(shape->width) < 0 || score_rank(shape->height) < 0)
+        return fails(search, is_box ? "ERR height or width cannot be negative"
+                                    : "ERR radius cannot be negative");
+    return geo_unit_read(search->query, i + is_box + 1, &shape->unit);
+}
+
+/* FROMMEMBER, FROMLONLAT, BYRADIUS, BYBOX; returns how many words it took. */
+static uint32_t shape_read(struct search *search, uint32_t i)
+{
+    static const struct {
+        const char *name;
+        unsigned option, not_with, words;
+    } rows[] = {{"FROMMEMBER", FROM_MEMBER, FROM_POINT, 2},
+                {"FROMLONLAT", FROM_POINT, FROM_MEMBER, 3},
+                {"BYRADIUS", BY_RADIUS, BY_BOX, 3},
+                {"BYBOX", BY_BOX, BY_RADIUS, 4}};
+    struct query *query = search->query;
+    for (unsigned row = 0; search->modern && row < sizeof rows / sizeof *rows; row++) {
+        unsigned option = rows[row].option;
+        if (!query_is(query, i, rows[row].name) || i + rows[row].words > query->count ||
+            (search->options & rows[row].not_with) != 0)
+            continue;
+        search->options |= option;
+        bool read = option == FROM_MEMBER  ? member_read(search, i + 1)
+                    : option == FROM_POINT ? geo_point_read(query, i + 1, &search->shape.middle)
+                                           : size_read(search, i + 1, option == BY_BOX);
+        return read ? rows[row].words : 0;
+    }
+    return fails(search, syntax_error);
+}
+
+/* Returns how many words it took. */
+static uint32_t option_read(struct search *search, uint32_t i)
+{
+    static const char *const names[] = {"WITHDIST", "WITHHASH", "WITHCOORD", "ANY", "ASC", "DESC"};
+    struct query *query = search->query;
+    bool more = i + 1 < query->count, distance = query_is(query, i, "STOREDIST");
+    for (unsigned name = 0; name < sizeof names / sizeof *names; name++) {
+        if (!query_is(query, i, names[name]))
+            continue;
+        search->options &= 1u << name >= ASC ? ~(unsigned)(ASC | DESC) : ~0u;
+        search->options |= 1u << name;
+        return 1;
+    }
+    if (more && query_is(query, i, "COUNT")) {
+        if (!query_number(query, i + 1, &search->most))
+            return 0;
+        return search->most > 0 ? 2 : fails(search, "ERR COUNT must be > 0");
+    }
+    if ((query->row->flags & COMMAND_WRITES) == 0 ||
+        !(search->modern ? distance : more && (distance || query_is(query, i, "STORE"))))
+        return shape_read(search, i);
+    search->stores_distance = distance;
+    search->target = search->modern ? 1 : i + 1;
+    return search->modern ? 1 : 2;
+}
+
+static bool options_agree(const struct search *search)
+{
+    struct string name = search->query->words[0];
+    const char *why = NULL;
+    if (search->target != 0 && (search->options & WITH) != 0) {
+        why = "ERR {0} is not compatible with WITHDIST, WITHHASH and WITHCOORD options";
+        name = string_of(search->modern ? "GEOSEARCHSTORE" : "STORE option in GEORADIUS");
+    } else if (search->modern && (search->options & (FROM_MEMBER | FROM_POINT)) == 0) {
+        why = "ERR exactly one of FROMMEMBER or FROMLONLAT can be specified for {0}";
+    } else if (search->modern && (search->options & (BY_RADIUS | BY_BOX)) == 0) {
+        why = "ERR exactly one of BYRADIUS and BYBOX can be specified for {0}";
+    } else if ((search->options & ANY) != 0 && search->most == 0) {
+        why = "ERR the ANY argument requires COUNT argument";
+    }
+    if (why != NULL)
+        reply_error_of(search->query->reply, why, name, name);
+    return why == NULL;
+}
+
+/* --- searching -------------------------------------------------------------------------------- */
+
+static void hits_find(const struct search *search, struct vector *hits)
+{
+    struct region *region = &search->query->world->region;
+    const struct object *zset = search->zset;
+    struct globe_range ranges[GLOBE_CELLS];
+    uint32_t cells = zset == NULL ? 0 : globe_cover(&search->shape, ranges);
+    int64_t enough = (search->options & ANY) != 0 ? search->most : INT64_MAX;
+    for (uint32_t cell = 0; cell < cells; cell++) {
+        const struct cut low = {.by_score = true, .score = score_of(ranges[cell].low)};
+        const struct cut high = {.by_score = true, .score = score_of(ranges[cell].high)};
+        uint32_t i = zset_before(region, zset, &low), end = zset_before(region, zset, &high);
+        if (i >= end)
+            continue;
+        struct sequence_place place = sequence_find(region, &zset->order, i);
+        for (; i < end && hits->count < enough; i++, zset_step(region, zset, &place, false)) {
+            struct hit hit = {zset_member(region, zset, place), 0}, *kept;
+            search->query->cost_ns += MEASURE_NS;
+            if (globe_within(&search->shape, globe_point_of(hit.member->score), &hit.meters) &&
+                (kept = vector_push(region, hits, sizeof hit)) != NULL)
+                *kept = hit;
+        }
+    }
+}
+
+/* A merge sort: those at the same distance stay as they were found.  The bits of distances are in
+ * the order of the distances. */
+static void hits_sort(struct hit *hits, struct hit *spare, uint32_t count, bool falls)
+{
+    for (uint32_t width = 1; width < count; width *= 2) {
+        memcpy(spare, hits, count * sizeof *hits);
+        for (uint32_t first = 0; first + width < count; first += 2 * width) {
+            uint32_t middle = first + width, end = middle + width < count ? middle + width : count;
+            for (uint32_t i = first, left = first, right = middle; i < end; i++) {
+                bool from_left =
+                    right == end ||
+                    (left < middle && (falls ? spare[left].meters >= spare[right].meters
+                                             : spare[left].meters <= spare[right].meters));
+                hits[i] = spare[from_left ? left++ : right++];
+            }
+        }
+    }
+}
+
+static void hits_reply(const struct search *search, const struct hit *hits, uint32_t count)
+{
+    struct query *query = search->query;
+    unsigned with = search->options & WITH;
+    reply_array(query->reply, count);
+    for (uint32_t i = 0; i < count; i++) {
+        if (with != 0)
+            reply_array(query->reply, 1 + (uint32_t)__builtin_popcount(with));
+        reply_word(query->reply, member_word(&query->world->region, hits[i].member));
+        if ((with & WITH_DIST) != 0)
+            reply_distance(query->reply, hits[i].meters, search->shape.unit);
+        if ((with & WITH_HASH) != 0)
+            reply_integer(query->reply, globe_whole(hits[i].member->score));
+        if ((with & WITH_COORD) != 0)
+            reply_point(query->reply, globe_point_of(hits[i].member->score));
+    }
+}
+
+static void hits_store(const struct search *search, const struct hit *hits, uint32_t count)
+{
+    struct query *query = search->query, storing = *query;
+    struct region *region = &query->world->region;
+    struct object result = {.type = OBJECT_ZSET};
+    const struct string words[2] = {query->words[0], query->words[search->target]};
+    object_limit(query->world, query_keys(query), &result);
+    for (uint32_t i = 0; i < count; i++)
+        zset_put(region, &result,
+                 search->stores_distance ? globe_in_unit(hits[i].meters, search->shape.unit)
+                                         : hits[i].member->score,
+                 member_word(region, hits[i].member));
+    query_log_as(&storing, query->words, query->count);
+    storing.words = words;
+    storing.count = 2;
+    zset_store(&storing, &result);
+    if (count != 0)
+        query_changed(query, count);
+}
+
+/* `i`: the first word of the options. */
+static void search_run(struct search *search, uint32_t i)
+{
+    struct query *query = search->query;
+    struct region *region = &query->world->region;
+    struct message scratch = {0};
+    struct vector found = {0};
+    for (uint32_t words; i < query->count; i += words)
+        if ((words = option_read(search, i)) == 0)
+            return;
+    if (!options_agree(search))
+        return;
+    hits_find(search, &found);
+    uint32_t count = found.count;
+    struct hit *hits =
+        payload_write(query->world, &scratch, (2 * count + 1) * (uint32_t)sizeof *hits);
+    for (uint32_t k = 0; hits != NULL && k < count; k++)
+        hits[k] = *(const struct hit *)vector_at(region, &found, k);
+    vector_clear(region, &found);
+    if (hits == NULL)
+        return;
+    if ((search->options & (ASC | DESC)) != 0 ||
+        (search->most != 0 && (search->options & ANY) == 0))
+        hits_sort(hits, hits + count, count, (search->options & DESC) != 0);
+    count = search->most != 0 && search->most < count ? (uint32_t)search->most : count;
+    query->cost_ns += (uint64_t)REPLY_ELEMENT_NS * count;
+    (search->target != 0 ? hits_store : hits_reply)(search, hits, count);
+}
+
+/* And GEOSEARCHSTORE. */
+void redis_geosearch(struct query *query)
+{
+    struct search search = {
+        .query = query, .modern = true, .target = (query->row->flags & COMMAND_WRITES) != 0};
+    if (query_object(query, search.target + 1, OBJECT_ZSET, &search.zset))
+        search_run(&search, search.target + 2);
+}
+
+/* And GEORADIUSBYMEMBER, which does not read its radius when there is no such key. */
+void redis_georadius(struct query *query)
+{
+    struct search search = {.query = query};
+    if (!query_object(query, 1, OBJECT_ZSET, &search.zset))
+        return;
+    if (strstr(query->row->name, "MEMBER") == NULL) {
+        if (geo_point_read(query, 2, &search.shape.middle) && size_read(&search, 4, false))
+            search_run(&search, 6);
+    } else if (search.zset == NULL || (member_read(&search, 2) && size_read(&search, 3, false))) {
+        search_run(&search, 5);
+    }
+}

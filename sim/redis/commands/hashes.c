@@ -1,0 +1,204 @@
+/* Commands on hashes, as sessions and carts use them (t_hash.c of Redis 7.0). */
+#include "sim/redis/object/decimal.h"
+#include "sim/redis/commands/members.h"
+
+static const struct dict_row *field_find(const struct query *query, const struct object *hash,
+                                         struct string field)
+{
+    return hash == NULL ? NULL : dict_find(&query->world->region, &hash->dict, field);
+}
+
+/* --- writing -----------------------------------------------------------------------------------
+ */
+
+/* HSET and HMSET. */
+void redis_hset(struct query *query)
+{
+    bool many = query->row->name[1] == 'M';
+    struct object *hash;
+    if (query->count % 2 != 0) {
+        reply_error(query->reply, many ? "ERR wrong number of arguments for 'hmset' command"
+                                       : "ERR wrong number of arguments for 'hset' command");
+        return;
+    }
+    if (!query_object(query, 1, OBJECT_HASH, &hash))
+        return;
+    uint32_t before = hash == NULL ? 0 : object_count(hash);
+    query_edit(query, query->words[1], EDIT_HSET, query->words + 2, query->count - 2, 0);
+    query_changed(query, (query->count - 2) / 2);
+    if (many)
+        reply_status(query->reply, "OK");
+    else if (hash != NULL || query_object(query, 1, OBJECT_HASH, &hash))
+        reply_integer(query->reply, hash == NULL ? 0 : object_count(hash) - before);
+}
+
+void redis_hsetnx(struct query *query)
+{
+    struct object *hash;
+    if (!query_object(query, 1, OBJECT_HASH, &hash))
+        return;
+    bool there = field_find(query, hash, query->words[2]) != NULL;
+    if (!there)
+        query_edit(query, query->words[1], EDIT_HSET, query->words + 2, 2, 0);
+    reply_integer(query->reply, !there);
+}
+
+void redis_hdel(struct query *query)
+{
+    members_remove(query, OBJECT_HASH, EDIT_HDEL);
+}
+
+void redis_hincrby(struct query *query)
+{
+    struct object *hash;
+    int64_t delta, number = 0;
+    if (!query_number(query, 3, &delta) || !query_object(query, 1, OBJECT_HASH, &hash))
+        return;
+    const struct dict_row *row = field_find(query, hash, query->words[2]);
+    if (row != NULL && !string_number(hash_value(&query->world->region, row), &number)) {
+        reply_error(query->reply, "ERR hash value is not an integer");
+        return;
+    }
+    if (__builtin_add_overflow(number, delta, &number)) {
+        reply_error(query->reply, "ERR increment or decrement would overflow");
+        return;
+    }
+    char digits[MEMBER_DIGITS];
+    struct text text = TEXT(digits);
+    text_add_i64(&text, number);
+    const struct string words[2] = {query->words[2], {digits, (uint32_t)text.used}};
+    query_edit(query, query->words[1], EDIT_HSET, words, 2, 0);
+    reply_integer(query->reply, number);
+}
+
+/* The log has the sum, as the value of an HSET. */
+void redis_hincrbyfloat(struct query *query)
+{
+    struct object *hash;
+    struct decimal sum = {0}, delta;
+    if (!decimal_read(query->words[3], &delta)) {
+        reply_error(query->reply, "ERR value is not a valid float");
+        return;
+    }
+    if (delta.infinite) {
+        reply_error(query->reply, "ERR value is NaN or Infinity");
+        return;
+    }
+    if (!query_object(query, 1, OBJECT_HASH, &hash))
+        return;
+    const struct dict_row *row = field_find(query, hash, query->words[2]);
+    if (row != NULL && !decimal_read(hash_value(&query->world->region, row), &sum)) {
+        reply_error(query->reply, "ERR hash value is not a float");
+        return;
+    }
+    sum = decimal_sum(sum, delta);
+    if (sum.infinite) {
+        reply_error(query->reply, "ERR increment would produce NaN or Infinity");
+        return;
+    }
+    char digits[DECIMAL_BYTES];
+    struct text text = TEXT_CLEARED(digits);
+    decimal_write(&text, sum);
+    const struct string words[] = {
+        string_of("HSET"), query->words[1], query->words[2], {digits, (uint32_t)text.used}};
+    query_log_as(query, words, 4);
+    query_edit(query, words[1], EDIT_HSET, words + 2, 2, 0);
+    reply_word(query->reply, words[3]);
+}
+
+/* --- reading -----------------------------------------------------------------------------------
+ */
+
+static void value_reply(struct query *query, const struct dict_row *row)
+{
+    if (row == NULL)
+        reply_nil(query->reply);
+    else
+        reply_word(query->reply, hash_value(&query->world->region, row));
+}
+
+void redis_hget(struct query *query)
+{
+    struct object *hash;
+    if (query_object(query, 1, OBJECT_HASH, &hash))
+        value_reply(query, field_find(query, hash, query->words[2]));
+}
+
+void redis_hmget(struct query *query)
+{
+    struct object *hash;
+    if (!query_object(query, 1, OBJECT_HASH, &hash))
+        return;
+    reply_array(query->reply, query->count - 2);
+    for (uint32_t i = 2; i < query->count; i++)
+        value_reply(query, field_find(query, hash, query->words[i]));
+}
+
+void redis_hlen(struct query *query)
+{
+    struct object *hash;
+    if (query_object(query, 1, OBJECT_HASH, &hash))
+        reply_integer(query->reply, hash == NULL ? 0 : object_count(hash));
+}
+
+/* HEXISTS and HSTRLEN. */
+void redis_hexists(struct query *query)
+{
+    struct object *hash;
+    if (!query_object(query, 1, OBJECT_HASH, &hash))
+        return;
+    const struct dict_row *row = field_find(query, hash, query->words[2]);
+    bool length = query->row->name[1] == 'S';
+    reply_integer(query->reply, row == NULL ? 0
+                                : length    ? hash_value(&query->world->region, row).bytes
+                                            : 1);
+}
+
+/* HGETALL, HKEYS and HVALS. */
+void redis_hgetall(struct query *query)
+{
+    bool fields = query->row->name[1] != 'V', values = query->row->name[1] != 'K';
+    struct object *hash;
+    if (!query_object(query, 1, OBJECT_HASH, &hash))
+        return;
+    uint32_t count = hash == NULL ? 0 : object_count(hash);
+    if (fields && values)
+        reply_map(query->reply, count);
+    else
+        reply_array(query->reply, count);
+    for (uint32_t i = 0; i < count; i++) {
+        const struct dict_row *row = dict_at(&query->world->region, &hash->dict, i);
+        if (fields)
+            reply_word(query->reply, dict_word(&query->world->region, row));
+        if (values)
+            reply_word(query->reply, hash_value(&query->world->region, row));
+    }
+    query->cost_ns += (uint64_t)REPLY_ELEMENT_NS * count;
+}
+
+/* --- some of them ------------------------------------------------------------------------------
+ */
+
+static struct string field_word(const struct region *region, const struct object *hash, uint32_t i,
+                                char digits[MEMBER_DIGITS])
+{
+    (void)digits;
+    return dict_word(region, dict_at(region, &hash->dict, i));
+}
+
+static void field_value_reply(struct query *query, const struct object *hash, uint32_t i)
+{
+    value_reply(query, dict_at(&query->world->region, &hash->dict, i));
+}
+
+static const struct member_view fields_view = {field_word, field_value_reply};
+
+void redis_hscan(struct query *query)
+{
+    members_scan(query, OBJECT_HASH, &fields_view);
+}
+
+void redis_hrandfield(struct query *query)
+{
+    members_draw(query, OBJECT_HASH, &fields_view, "WITHVALUES");
+}

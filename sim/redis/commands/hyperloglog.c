@@ -1,0 +1,130 @@
+/* Commands that count different elements in a HyperLogLog: PFADD, PFCOUNT, PFMERGE (Redis 7.0). */
+#include "sim/redis/object/hyperloglog.h"
+#include "sim/redis/commands/query.h"
+
+#define REGISTERS_NS HLL_REGISTERS /* to read all of them */
+
+static const char damaged[] = "INVALIDOBJ Corrupted HLL object detected";
+
+/* *value has no bytes when there is no such key.  False: the answer has the error. */
+static bool value_read(struct query *query, uint32_t i, struct string *value)
+{
+    bool there;
+    if (!query_string(query, i, value, &there))
+        return false;
+    if (!there || hll_is(*value))
+        return true;
+    return query_refuse(query, "WRONGTYPE Key is not a valid HyperLogLog string value.");
+}
+
+static bool copy_make(struct query *query, struct string value, struct hll *copy)
+{
+    struct message scratch = {0};
+    void *room = payload_write(query->world, &scratch, hll_room(value));
+    if (room != NULL)
+        *copy = hll_copy(room, value);
+    return room != NULL;
+}
+
+/* A copy tells what it changes; the journal gets the elements. */
+void redis_pfadd(struct query *query)
+{
+    struct region *region = &query->world->region;
+    struct string value;
+    ref room = value_read(query, 1, &value) ? arena_take(region, hll_room(value)) : 0;
+    if (room == 0)
+        return;
+    struct hll copy = hll_copy(arena_at(region, room), value);
+    enum hll_result result = HLL_SAME;
+    uint32_t changes = value.bytes == 0;
+    for (uint32_t i = 2; i < query->count && result != HLL_DAMAGED; i++) {
+        result = hll_add(&copy, query->words[i]);
+        changes += result == HLL_CHANGED;
+    }
+    arena_give(region, room, hll_room(value));
+    if (result == HLL_DAMAGED) {
+        reply_error(query->reply, damaged);
+        return;
+    }
+    if (changes != 0) {
+        query_edit(query, query->words[1], EDIT_PFADD, query->words + 2, query->count - 2, 0);
+        query_changed(query, changes);
+    }
+    reply_integer(query->reply, changes != 0);
+}
+
+/* Of all keys of the command.  *first: the value of the first; *dense: one of them is. */
+static bool all_merge(struct query *query, uint8_t registers[HLL_REGISTERS], struct string *first,
+                      bool *dense)
+{
+    *dense = false;
+    for (uint32_t i = 1; i < query->count; i++) {
+        struct string value;
+        if (!value_read(query, i, &value))
+            return false;
+        *first = i == 1 ? value : *first;
+        if (value.bytes == 0)
+            continue;
+        if (!hll_merge(registers, value))
+            return query_refuse(query, damaged);
+        *dense |= hll_is_dense(value);
+        query->cost_ns += REGISTERS_NS;
+    }
+    return true;
+}
+
+/* The count is kept in the value, so the log and the replicas get this PFCOUNT.  The app was
+ * promised nothing by it: it is none of its writes. */
+static void count_keep(struct query *query)
+{
+    struct store *store = store_at(query->world, query->id);
+    uint32_t guest = store->asked.guest;
+    if (store->repl.master != 0 || loop_holds_writes(query->world, query->id))
+        return;
+    store->asked.guest = 0;
+    query_edit(query, query->words[1], EDIT_PFCOUNT, NULL, 0, 0);
+    store->asked.guest = guest;
+}
+
+void redis_pfcount(struct query *query)
+{
+    uint8_t registers[HLL_REGISTERS] = {0};
+    struct string value = {"", 0};
+    uint64_t count = 0;
+    bool dense;
+    if (query->count > 2) {
+        if (all_merge(query, registers, &value, &dense))
+            reply_integer(query->reply, (int64_t)hll_count(registers));
+        return;
+    }
+    if (!value_read(query, 1, &value))
+        return;
+    if (value.bytes != 0 && !hll_cached(value, &count)) {
+        if (!hll_merge(registers, value)) {
+            reply_error(query->reply, damaged);
+            return;
+        }
+        count = hll_count(registers);
+        query->cost_ns += REGISTERS_NS;
+        count_keep(query);
+    }
+    reply_integer(query->reply, (int64_t)count);
+}
+
+void redis_pfmerge(struct query *query)
+{
+    uint8_t registers[HLL_REGISTERS] = {0};
+    struct string value = {"", 0};
+    struct hll result;
+    bool dense;
+    if (!all_merge(query, registers, &value, &dense) || !copy_make(query, value, &result))
+        return;
+    if (dense)
+        hll_make_dense(&result);
+    for (uint32_t i = 0; i < HLL_REGISTERS; i++)
+        if (registers[i] != 0)
+            hll_raise(&result, i, registers[i]);
+    hll_forget_count(&result);
+    query_set(query, query->words[1], hll_value(&result), ENTRY_SAID | ENTRY_KEEPTTL);
+    reply_status(query->reply, "OK");
+}

@@ -1,0 +1,209 @@
+/* Commands on keys, whatever they hold (db.c of Redis 7.0). */
+#include "sim/redis/key_use.h"
+#include "sim/redis/commands/query.h"
+
+void redis_exists(struct query *query)
+{
+    int64_t count = 0;
+    for (uint32_t i = 1; i < query->count; i++)
+        count += query_row(query, query->words[i], NULL) != NULL;
+    reply_integer(query->reply, count);
+}
+
+void redis_type(struct query *query)
+{
+    enum object_type type =
+        key_type(query->world, query_keys(query), query_row(query, query->words[1], NULL));
+    reply_status(query->reply, type == OBJECT_NONE ? "none" : object_kinds[type]->name);
+}
+
+void redis_dbsize(struct query *query)
+{
+    reply_integer(query->reply, database_count(query_keys(query), query->visitor->database).keys);
+}
+
+/* DEL and UNLINK.  Those that are there stand in one command of the log: so a later one is looked
+ * for before each is deleted. */
+void redis_del(struct query *query)
+{
+    int64_t count = 0;
+    uint32_t last = UINT32_MAX, key;
+    for (uint32_t i = 1; i < query->count; i++) /* keys whose time is over go by themselves */
+        if (query_row(query, query->words[i], &key) != NULL)
+            last = key;
+    for (uint32_t i = 1; i < query->count; i++)
+        if (query_row(query, query->words[i], &key) != NULL && key != last)
+            count += change_delete(query->world, query->id, key, 0, OP_DEL, ENTRY_MORE) != 0;
+    if (last != UINT32_MAX)
+        count += change_delete(query->world, query->id, last, 0, OP_DEL, 0) != 0;
+    reply_integer(query->reply, count);
+}
+
+void redis_touch(struct query *query)
+{
+    int64_t count = 0;
+    for (uint32_t i = 1; i < query->count; i++) {
+        struct key_row *row = query_row(query, query->words[i], NULL);
+        if (row == NULL)
+            continue;
+        key_used(query->world, query->id, row);
+        count++;
+    }
+    reply_integer(query->reply, count);
+}
+
+/* --- OBJECT --------------------------------------------------------------------------------------
+ */
+
+#define SHARED_INTEGERS 10000
+#define SHARED_OBJECT   INT32_MAX /* OBJ_SHARED_REFCOUNT */
+#define EMBSTR_MOST     44u
+
+static const char *encoding_of(const struct query *query, const struct key_row *row)
+{
+    const struct object *object = key_object(query->world, query_keys(query), row);
+    if (object != NULL)
+        return object_kinds[object->type]->encoding(object);
+    if ((row->use & KEY_INTEGER) != 0)
+        return "int";
+    return key_value_bytes(query->world, query_keys(query), row) <= EMBSTR_MOST ? "embstr" : "raw";
+}
+
+/* Keys share the objects of small numbers, unless eviction has to know each one's last use. */
+static int64_t references_of(const struct query *query, const struct key_row *row)
+{
+    int64_t number;
+    uint64_t policy = parameter_get(query->world, query->id, STORE_MAXMEMORY_POLICY);
+    bool shares = parameter_get(query->world, query->id, STORE_MAXMEMORY) == 0 ||
+                  (policy != POLICY_ALLKEYS_LRU && policy != POLICY_VOLATILE_LRU &&
+                   !policy_counts_uses(policy));
+    return shares && (row->use & KEY_INTEGER) != 0 &&
+                   key_number(query->world, query_keys(query), row, &number) && number >= 0 &&
+                   number < SHARED_INTEGERS
+               ? SHARED_OBJECT
+               : 1;
+}
+
+static void object_asked(struct query *query, const struct key_row *row)
+{
+    bool counts =
+        policy_counts_uses(parameter_get(query->world, query->id, STORE_MAXMEMORY_POLICY));
+    if (query_is(query, 1, "ENCODING"))
+        reply_words(query->reply, encoding_of(query, row));
+    else if (query_is(query, 1, "REFCOUNT"))
+        reply_integer(query->reply, references_of(query, row));
+    else if (query_is(query, 1, "IDLETIME") && !counts)
+        reply_integer(query->reply, key_idle_s(query->world, row));
+    else if (query_is(query, 1, "IDLETIME"))
+        reply_error(query->reply,
+                    "ERR An LFU maxmemory policy is selected, idle time not tracked. Please note "
+                    "that when switching between policies at runtime LRU and LFU data will take "
+                    "some time to adjust.");
+    else if (counts)
+        reply_integer(query->reply, key_frequency(query->world, query->id, row));
+    else
+        reply_error(query->reply,
+                    "ERR An LFU maxmemory policy is not selected, access frequency not tracked. "
+                    "Please note that when switching between policies at runtime LRU and LFU data "
+                    "will take some time to adjust.");
+}
+
+void redis_object(struct query *query)
+{
+    static const char *const help[] = {
+        "OBJECT <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
+        "ENCODING <key>",
+        "    Return the kind of internal representation used in order to store the value",
+        "    associated with a <key>.",
+        "FREQ <key>",
+        "    Return the access frequency index of the <key>. The returned integer is",
+        "    proportional to the logarithm of the recent access frequency of the key.",
+        "IDLETIME <key>",
+        "    Return the idle time of the <key>, that is the approximated number of",
+        "    seconds elapsed since the last access to the key.",
+        "REFCOUNT <key>",
+        "    Return the number of references of the value associated with the specified",
+        "    <key>.",
+        "HELP",
+        "    Prints this help.",
+        NULL};
+    static const char *const parts[] = {"ENCODING", "FREQ", "IDLETIME", "REFCOUNT", "HELP"};
+    unsigned part = 0, count = sizeof parts / sizeof *parts;
+    while (part < count && !query_is(query, 1, parts[part]))
+        part++;
+    if (part == count) {
+        reply_unknown_part(query);
+    } else if (query->count != (part == count - 1 ? 2u : 3u)) {
+        char name[16] = "";
+        text_add_lower(&TEXT(name), parts[part]);
+        reply_error_of(query->reply, "ERR wrong number of arguments for 'object|{0}' command",
+                       string_of(name), string_of(""));
+    } else if (part == count - 1) {
+        reply_help(query->reply, help);
+    } else {
+        const struct key_row *row = query_row(query, query->words[2], NULL);
+        if (row == NULL)
+            reply_nil(query->reply);
+        else
+            object_asked(query, row);
+    }
+}
+
+/* --- MEMORY -------------------------------------------------------------------------------------
+ */
+
+#define SAMPLES     5u  /* OBJ_COMPUTE_SIZE_DEF_SAMPLES */
+#define ENTRY_ASKED 24u /* sizeof dictEntry */
+
+/* objectComputeSize counts the objects of small numbers, which all keys share, for each key. */
+static int64_t usage_of(struct query *query, const struct key_row *row, uint32_t key,
+                        uint32_t samples)
+{
+    const struct keyspace *keys = query_keys(query);
+    const struct object *object = key_object(query->world, keys, row);
+    int64_t usage = (int64_t)key_usage(query->world, keys, row, key) - 8, number;
+    if (object != NULL)
+        return (int64_t)(ENTRY_ASKED + sds_bytes(key_bytes(query->world, key)) +
+                         object_kinds[object->type]->usage(&query->world->region, object, samples));
+    bool shared = key_number(query->world, keys, row, &number) && number >= 0 && number < 10000;
+    return shared ? usage + 16 : usage;
+}
+
+static bool samples_read(struct query *query, int64_t *samples)
+{
+    bool good = query->count == 3 || (query->count == 5 && query_is(query, 3, "SAMPLES"));
+    if (query->count == 5 && good && !query_number(query, 4, samples))
+        return false;
+    if (good && *samples >= 0)
+        return true;
+    return query_refuse(query, syntax_error);
+}
+
+void redis_memory(struct query *query)
+{
+    static const char *const help[] = {
+        "MEMORY <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
+        "STATS",
+        "    Return information about the memory usage of the server.",
+        "USAGE <key> [SAMPLES <count>]",
+        "    Return memory in bytes used by <key> and its value. Nested values are",
+        "    sampled up to <count> times (default: 5, 0 means sample all).",
+        "HELP",
+        "    Prints this help.",
+        NULL};
+    int64_t samples = SAMPLES;
+    uint32_t key;
+    if (query_is(query, 1, "HELP")) {
+        reply_help(query->reply, help);
+    } else if (!query_is(query, 1, "USAGE")) {
+        reply_unknown_part(query);
+    } else if (query->count < 3) {
+        reply_error(query->reply, "ERR wrong number of arguments for 'memory|usage' command");
+    } else if (samples_read(query, &samples)) {
+        const struct key_row *row = query_row(query, query->words[2], &key);
+        if (row == NULL)
+            reply_nil(query->reply);
+        else
+            reply_integer(query->reply, usage_of(query, row, key, (uint32_t)samples));
+    }
+}

@@ -1,0 +1,328 @@
+/* Commands on one list (t_list.c of Redis 7.0). */
+#include "sim/redis/commands/lists.h"
+
+/* CPU time to compare an element: LPOS takes 2.1 ms for 100,000 of them. */
+#define LOOK_NS 20u
+
+/* A place from the end when negative; false: outside. */
+static bool place_of(const struct object *list, int64_t index, uint32_t *place)
+{
+    uint32_t length = list->order.count;
+    if (index >= length || index < -(int64_t)length)
+        return false;
+    *place = (uint32_t)(index < 0 ? index + length : index);
+    return true;
+}
+
+/* --- putting in ----------------------------------------------------------------------------------
+ */
+
+static void push(struct query *query, const struct object *list)
+{
+    bool left = query->row->name[0] == 'L';
+    uint32_t before = list == NULL ? 0 : list->order.count;
+    query_edit(query, query->words[1], left ? EDIT_LPUSH : EDIT_RPUSH, query->words + 2,
+               query->count - 2, 0);
+    query_changed(query, query->count - 2);
+    reply_integer(query->reply, before + query->count - 2);
+}
+
+void redis_push(struct query *query)
+{
+    struct object *list;
+    if (query_object(query, 1, OBJECT_LIST, &list))
+        push(query, list);
+}
+
+/* LPUSHX and RPUSHX: only where there is a list. */
+void redis_pushx(struct query *query)
+{
+    struct object *list;
+    if (!query_object(query, 1, OBJECT_LIST, &list))
+        return;
+    if (list == NULL)
+        reply_integer(query->reply, 0);
+    else
+        push(query, list);
+}
+
+/* The first place of an element; false: it is not there. */
+static bool element_find(struct query *query, const struct object *list, struct string word,
+                         uint32_t *place)
+{
+    const struct region *region = &query->world->region;
+    struct sequence_place at = {0};
+    *place = 0;
+    do {
+        query->cost_ns += LOOK_NS;
+        if (string_equals(element_at(region, list, at), word))
+            return true;
+        ++*place;
+    } while (sequence_next(region, &list->order, &at));
+    return false;
+}
+
+void redis_linsert(struct query *query)
+{
+    bool before = query_is(query, 2, "BEFORE");
+    struct object *list;
+    uint32_t pivot;
+    char digits[24];
+    struct text place = TEXT(digits);
+    if (!before && !query_is(query, 2, "AFTER")) {
+        reply_error(query->reply, syntax_error);
+        return;
+    }
+    if (!query_object(query, 1, OBJECT_LIST, &list))
+        return;
+    if (list == NULL || !element_find(query, list, query->words[3], &pivot)) {
+        reply_integer(query->reply, list == NULL ? 0 : -1);
+        return;
+    }
+    reply_integer(query->reply, (int64_t)list->order.count + 1);
+    text_add_i64(&place, before ? pivot : -1 - (int64_t)pivot);
+    const struct string words[3] = {
+        {digits, (uint32_t)place.used}, query->words[4], query->words[3]};
+    query_edit(query, query->words[1], EDIT_LINSERT, words, 3, 0);
+    query_changed(query, 1);
+}
+
+void redis_lset(struct query *query)
+{
+    struct object *list;
+    int64_t index;
+    uint32_t place;
+    if (!query_object(query, 1, OBJECT_LIST, &list))
+        return;
+    if (list == NULL) {
+        reply_error(query->reply, "ERR no such key");
+        return;
+    }
+    if (!query_number(query, 2, &index))
+        return;
+    if (!place_of(list, index, &place)) {
+        reply_error(query->reply, "ERR index out of range");
+        return;
+    }
+    query_edit_number(query, query->words[1], EDIT_LSET, place, &query->words[3], 0);
+    query_changed(query, 1);
+    reply_status(query->reply, "OK");
+}
+
+/* --- reading -------------------------------------------------------------------------------------
+ */
+
+void redis_llen(struct query *query)
+{
+    struct object *list;
+    if (query_object(query, 1, OBJECT_LIST, &list))
+        reply_integer(query->reply, list == NULL ? 0 : list->order.count);
+}
+
+void redis_lindex(struct query *query)
+{
+    const struct region *region = &query->world->region;
+    struct object *list;
+    int64_t index;
+    uint32_t place;
+    if (!query_object(query, 1, OBJECT_LIST, &list))
+        return;
+    if (list == NULL) {
+        reply_nil(query->reply);
+        return;
+    }
+    if (!query_number(query, 2, &index))
+        return;
+    if (place_of(list, index, &place))
+        reply_word(query->reply,
+                   element_at(region, list, sequence_find(region, &list->order, place)));
+    else
+        reply_nil(query->reply);
+}
+
+void redis_lrange(struct query *query)
+{
+    struct object *list;
+    uint32_t first, count;
+    int64_t start, stop;
+    if (!query_number(query, 2, &start) || !query_number(query, 3, &stop) ||
+        !query_object(query, 1, OBJECT_LIST, &list))
+        return;
+    if (list == NULL || !range_of(start, stop, list->order.count, &first, &count))
+        reply_array(query->reply, 0);
+    else
+        elements_reply(query, list, first, count, false);
+}
+
+/* --- LPOS ----------------------------------------------------------------------------------------
+ */
+
+struct search {
+    int64_t rank;  /* the first match that counts; from the end when negative */
+    int64_t count; /* of matches, 0 all; -1: one, which is no array */
+    int64_t most;  /* elements to look at, 0 all */
+};
+
+/* A number that may not be negative, behind the name of its option. */
+static bool option_read(struct query *query, uint32_t i, int64_t *number, const char *negative)
+{
+    if (string_number(query_word(query, i), number) && *number >= 0)
+        return true;
+    return query_refuse(query, negative);
+}
+
+static bool search_read(struct query *query, struct search *search)
+{
+    for (uint32_t i = 3; i < query->count; i += 2) {
+        bool last = i + 1 == query->count;
+        if (query_is(query, i, "RANK") && !last) {
+            if (!query_number(query, i + 1, &search->rank))
+                return false;
+            if (search->rank != 0)
+                continue;
+            return query_refuse(
+                query, "ERR RANK can't be zero: use 1 to start from the first match, 2 from the "
+                       "second ... or use negative to start from the end of the list");
+        }
+        if (query_is(query, i, "COUNT") && !last) {
+            if (!option_read(query, i + 1, &search->count, "ERR COUNT can't be negative"))
+                return false;
+        } else if (query_is(query, i, "MAXLEN") && !last) {
+            if (!option_read(query, i + 1, &search->most, "ERR MAXLEN can't be negative"))
+                return false;
+        } else {
+            return query_refuse(query, syntax_error);
+        }
+    }
+    return true;
+}
+
+/* Answers the places that match; returns how many. */
+static uint32_t search_run(struct query *query, const struct object *list,
+                           const struct search *search)
+{
+    const struct region *region = &query->world->region;
+    const struct sequence *order = &list->order;
+    bool back = search->rank < 0;
+    uint64_t before = back ? 0 - (uint64_t)search->rank : (uint64_t)search->rank;
+    int64_t wanted = search->count < 0 ? 1 : search->count;
+    uint32_t length = order->count, found = 0;
+    uint32_t most = search->most == 0 || search->most > length ? length : (uint32_t)search->most;
+    struct sequence_place at = sequence_find(region, order, back ? length - 1 : 0);
+    for (uint32_t i = 0; i < most && (wanted == 0 || found < wanted); i++) {
+        query->cost_ns += LOOK_NS;
+        if (string_equals(element_at(region, list, at), query->words[2]) && --before == 0) {
+            reply_integer(query->reply, back ? length - 1 - i : i);
+            found++;
+            before = 1;
+        }
+        if (back)
+            sequence_previous(region, order, &at);
+        else
+            sequence_next(region, order, &at);
+    }
+    return found;
+}
+
+void redis_lpos(struct query *query)
+{
+    struct search search = {.rank = 1, .count = -1};
+    struct object *list;
+    if (!search_read(query, &search) || !query_object(query, 1, OBJECT_LIST, &list))
+        return;
+    if (search.count < 0) {
+        if (list == NULL || search_run(query, list, &search) == 0)
+            reply_nil(query->reply);
+        return;
+    }
+    uint32_t begun = reply_array_begin(query->reply);
+    reply_array_end(query->reply, begun, list == NULL ? 0 : search_run(query, list, &search));
+}
+
+/* --- taking out ----------------------------------------------------------------------------------
+ */
+
+/* LPOP and RPOP. */
+void redis_pop(struct query *query)
+{
+    bool left = query->row->name[0] == 'L', many = query->count == 3;
+    struct object *list;
+    int64_t wanted = 1;
+    if (query->count > 3) {
+        reply_error(query->reply, left ? "ERR wrong number of arguments for 'lpop' command"
+                                       : "ERR wrong number of arguments for 'rpop' command");
+        return;
+    }
+    if (many && (!string_number(query->words[2], &wanted) || wanted < 0)) {
+        reply_error(query->reply, out_of_range);
+        return;
+    }
+    if (!query_object(query, 1, OBJECT_LIST, &list))
+        return;
+    if (list == NULL && many) {
+        reply_nil_array(query->reply);
+    } else if (list == NULL) {
+        reply_nil(query->reply);
+    } else if (wanted == 0) {
+        reply_array(query->reply, 0);
+    } else {
+        uint32_t length = list->order.count, count = wanted > length ? length : (uint32_t)wanted;
+        if (many)
+            elements_reply(query, list, left ? 0 : length - count, count, !left);
+        else
+            reply_word(query->reply, end_element(query, list, left));
+        elements_take(query, query->words[1], list, left, count, 0);
+        query_changed(query, count);
+    }
+}
+
+void redis_lrem(struct query *query)
+{
+    const struct region *region = &query->world->region;
+    struct object *list;
+    int64_t wanted;
+    uint32_t equal = 0;
+    if (!query_number(query, 2, &wanted) || !query_object(query, 1, OBJECT_LIST, &list))
+        return;
+    uint64_t most = wanted == 0 ? UINT64_MAX : wanted < 0 ? 0 - (uint64_t)wanted : (uint64_t)wanted;
+    struct sequence_place at = {0};
+    if (list != NULL)
+        do
+            equal += string_equals(element_at(region, list, at), query->words[3]);
+        while (sequence_next(region, &list->order, &at));
+    equal = equal > most ? (uint32_t)most : equal;
+    reply_integer(query->reply, equal);
+    if (list == NULL)
+        return;
+    query->cost_ns += list->order.count * (uint64_t)LOOK_NS;
+    if (equal == list->order.count)
+        query_delete(query, query->words[1], 0);
+    else if (equal != 0)
+        query_edit_number(query, query->words[1], EDIT_LREM, wanted < 0 ? -(int64_t)equal : equal,
+                          &query->words[3], 0);
+    query_changed(query, equal);
+}
+
+void redis_ltrim(struct query *query)
+{
+    struct object *list;
+    uint32_t first = 0, count = 0;
+    int64_t start, stop;
+    if (!query_number(query, 2, &start) || !query_number(query, 3, &stop) ||
+        !query_object(query, 1, OBJECT_LIST, &list))
+        return;
+    reply_status(query->reply, "OK");
+    if (list == NULL)
+        return;
+    uint32_t length = list->order.count;
+    if (!range_of(start, stop, length, &first, &count)) {
+        query_delete(query, query->words[1], 0);
+    } else {
+        uint32_t behind = length - first - count;
+        if (first != 0)
+            elements_take(query, query->words[1], list, true, first, behind != 0 ? ENTRY_MORE : 0);
+        if (behind != 0)
+            elements_take(query, query->words[1], list, false, behind, 0);
+    }
+    query_changed(query, length - count);
+}

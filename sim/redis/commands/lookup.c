@@ -1,0 +1,265 @@
+/* Keys and values as commands see them, and how they change them. */
+#include "sim/redis/key_use.h"
+#include "sim/net/external_ports.h"
+#include "sim/redis/object/decimal.h"
+#include "sim/redis/real_names.h"
+#include "sim/redis/commands/query.h"
+
+__extension__ typedef unsigned __int128 wide;
+
+const char wrong_type[] = "WRONGTYPE Operation against a key holding the wrong kind of value";
+const char not_an_integer[] = "ERR value is not an integer or out of range";
+const char syntax_error[] = "ERR syntax error";
+const char out_of_range[] = "ERR value is out of range, must be positive";
+
+#define NUMBER_BYTES 24u
+
+uint64_t query_date_ms(const struct query *query)
+{
+    return query->world->date_ms;
+}
+
+uint64_t query_clock_ms(const struct query *query)
+{
+    return query->world->date_ms + query->world->now_ns / MS_NS;
+}
+
+/* What is before the run began is over at its beginning. */
+uint64_t query_own_ms(const struct query *query, int64_t date_ms)
+{
+    int64_t own_ms = date_ms - (int64_t)query->world->date_ms;
+    return own_ms < 1 ? 1 : (uint64_t)own_ms;
+}
+
+/* --- reading -----------------------------------------------------------------------------------
+ */
+
+struct key_row *query_row(struct query *query, struct string name, uint32_t *key)
+{
+    uint32_t number = query_key(query, name, false);
+    if (key != NULL)
+        *key = number;
+    return number == UINT32_MAX ? NULL : change_lookup(query->world, query->id, number);
+}
+
+/* What INFO counts, and the clock of use that eviction goes by. */
+static void note_use(struct query *query, struct key_row *row)
+{
+    struct store *store = store_at(query->world, query->id);
+    if ((query->row->flags & COMMAND_READS) == 0)
+        return;
+    store->hits += row != NULL;
+    store->misses += row == NULL;
+    if (row != NULL && !child_active(query->world, query->id))
+        key_used(query->world, query->id, row);
+}
+
+bool query_object(struct query *query, uint32_t i, enum object_type type, struct object **object)
+{
+    struct key_row *row = query_row(query, query_word(query, i), NULL);
+    enum object_type there = key_type(query->world, query_keys(query), row);
+    *object = there == type ? key_object(query->world, query_keys(query), row) : NULL;
+    note_use(query, row);
+    if (there == OBJECT_NONE || there == type)
+        return true;
+    return query_refuse(query, wrong_type);
+}
+
+bool query_string(struct query *query, uint32_t i, struct string *value, bool *there)
+{
+    struct key_row *row = query_row(query, query_word(query, i), NULL);
+    enum object_type type = key_type(query->world, query_keys(query), row);
+    note_use(query, row);
+    *there = type == OBJECT_STRING;
+    *value = *there ? key_string(query->world, query_keys(query), row) : (struct string){"", 0};
+    if (type == OBJECT_NONE || type == OBJECT_STRING)
+        return true;
+    return query_refuse(query, wrong_type);
+}
+
+bool query_number(struct query *query, uint32_t i, int64_t *number)
+{
+    if (string_number(query_word(query, i), number))
+        return true;
+    return query_refuse(query, not_an_integer);
+}
+
+/* A number times 1000, up to the next whole one: Redis multiplies a long double, which has 64 bits
+ * (getTimeoutFromObjectOrReply).  UINT64_MAX: it is too large. */
+static uint64_t thousands_up(struct decimal number)
+{
+    wide product = (wide)number.mantissa * 1000;
+    uint32_t spare = product >> 73 != 0 ? 10 : 9;
+    int32_t exponent = number.exponent + (int32_t)spare;
+    if (number.mantissa == 0 && !number.infinite)
+        return 0;
+    if (number.infinite || exponent >= 0)
+        return UINT64_MAX;
+    product = (product + ((wide)1 << (spare - 1))) >> spare;
+    if (exponent < -65)
+        return !number.negative;
+    bool more = (product & (((wide)1 << -exponent) - 1)) != 0;
+    return (uint64_t)(product >> -exponent) + (more && !number.negative);
+}
+
+bool query_timeout(struct query *query, uint32_t i, uint64_t *until_ns)
+{
+    struct decimal seconds;
+    if (!decimal_read(query_word(query, i), &seconds))
+        return query_refuse(query, "ERR timeout is not a float or out of range");
+    uint64_t ms = thousands_up(seconds);
+    *until_ns =
+        ms == 0 || ms > TIME_NEVER / MS_NS / 2 ? TIME_NEVER : query->world->now_ns + ms * MS_NS;
+    if (ms == 0 || (!seconds.negative && ms != UINT64_MAX))
+        return true;
+    return query_refuse(query, "ERR timeout is negative");
+}
+
+bool range_of(int64_t start, int64_t stop, uint32_t length, uint32_t *first, uint32_t *count)
+{
+    start = start < -(int64_t)length ? 0 : start < 0 ? start + length : start;
+    stop = stop < 0 ? stop + length : stop;
+    stop = stop >= length ? (int64_t)length - 1 : stop;
+    if (start > stop || start >= length)
+        return false;
+    *first = (uint32_t)start;
+    *count = (uint32_t)(stop - start + 1);
+    return true;
+}
+
+uint16_t query_ip_add(struct text *text, const struct query *query, uint32_t component)
+{
+    uint16_t port = query->visitor->connection == 0 ? 0 : served_port(query->world, component);
+    if (port == 0)
+        text_add_ip(text,
+                    tcp_address(query->world, component_at(query->world, component)->machine));
+    else
+        text_add(text, "127.0.0.1");
+    return port == 0 ? store_port(query->world, component) : port;
+}
+
+void query_address_add(struct text *text, const struct query *query, uint32_t component)
+{
+    uint16_t port = query_ip_add(text, query, component);
+    text_add_char(text, ':');
+    text_add_u64(text, port);
+}
+
+void reply_wrong_number(struct query *query)
+{
+    char name[32];
+    struct text text = TEXT_CLEARED(name);
+    text_add_lower(&text, query->row->name);
+    reply_error_of(query->reply, "ERR wrong number of arguments for '{0}' command", string_of(name),
+                   string_of(""));
+}
+
+void reply_not_simulated(struct query *query, const char *what, const char *here)
+{
+    char words[1000];
+    struct text text = TEXT_CLEARED(words);
+    struct error error;
+    if (query->visitor->connection == 0) {
+        answer_not_simulated(&text, what, here);
+        query->plain = true;
+        reply_words(query->reply, words);
+        return;
+    }
+    error_set(&error, ERROR_NOT_SIMULATED, 0, what, here);
+    text_add(&text, "ERR ");
+    error_add(&text, &error, LANGUAGE_EN);
+    reply_error(query->reply, words);
+}
+
+void reply_unknown_part(struct query *query)
+{
+    reply_error_of(query->reply, "ERR unknown subcommand '{0}'. Try {1} HELP.", query->words[1],
+                   string_of(query->row->name));
+}
+
+void reply_wrong_words(struct query *query)
+{
+    reply_error_of(query->reply,
+                   "ERR unknown subcommand or wrong number of arguments for '{0}'. Try {1} HELP.",
+                   query->words[1], string_of(command_find(query->words[0])->name));
+}
+
+void reply_help(struct reply *reply, const char *const *lines)
+{
+    uint32_t count = 0;
+    while (lines[count] != NULL)
+        count++;
+    reply_array(reply, count);
+    for (uint32_t i = 0; i < count; i++)
+        reply_status(reply, lines[i]);
+}
+
+/* --- changing ----------------------------------------------------------------------------------
+ */
+
+uint32_t words_said_bytes(const struct string *words, uint32_t count)
+{
+    uint64_t bytes = 3 + resp_digits(count);
+    for (uint32_t i = 0; i < count; i++)
+        bytes += resp_bulk_bytes(words[i].bytes);
+    return (uint32_t)bytes;
+}
+
+uint32_t query_said_bytes(const struct query *query)
+{
+    return query->log_bytes != 0 ? query->log_bytes : words_said_bytes(query->words, query->count);
+}
+
+void query_log_as(struct query *query, const struct string *words, uint32_t count)
+{
+    query->log_bytes = words_said_bytes(words, count);
+}
+
+void query_set(struct query *query, struct string name, struct string value, uint16_t flags)
+{
+    uint32_t key = query_key(query, name, true);
+    if (key != UINT32_MAX)
+        change_set_text(query->world, query->id, key, value, flags,
+                        (flags & ENTRY_SAID) != 0 ? query_said_bytes(query) : 0);
+}
+
+void query_edit(struct query *query, struct string name, enum edit_op op,
+                const struct string *words, uint32_t count, uint16_t flags)
+{
+    const struct edit_said edit = {.key = query_key(query, name, true),
+                                   .op = op,
+                                   .words = words,
+                                   .count = count,
+                                   .flags = flags,
+                                   .said_bytes =
+                                       (flags & ENTRY_MORE) != 0 ? 0 : query_said_bytes(query)};
+    if (edit.key != UINT32_MAX)
+        change_edit(query->world, query->id, &edit);
+}
+
+void query_edit_number(struct query *query, struct string name, enum edit_op op, int64_t number,
+                       const struct string *value, uint16_t flags)
+{
+    char digits[NUMBER_BYTES];
+    struct text text = TEXT(digits);
+    text_add_i64(&text, number);
+    const struct string words[2] = {{digits, (uint32_t)text.used},
+                                    value == NULL ? (struct string){"", 0} : *value};
+    query_edit(query, name, op, words, value == NULL ? 1 : 2, flags);
+}
+
+void query_delete(struct query *query, struct string name, uint16_t flags)
+{
+    uint32_t key = query_key(query, name, false);
+    if (key == UINT32_MAX)
+        return;
+    if ((flags & ENTRY_MORE) != 0 || (query->row->run == redis_del))
+        change_delete(query->world, query->id, key, 0, OP_DEL, flags);
+    else
+        change_delete_said(query->world, query->id, key, query_said_bytes(query));
+}
+
+void query_changed(struct query *query, uint64_t changes)
+{
+    store_at(query->world, query->id)->dirty = query->dirty + changes;
+}

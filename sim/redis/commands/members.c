@@ -1,0 +1,45 @@
+/* HDEL, SREM and their kin (t_hash.c, t_set.c of Redis 7.0). */
+#include "sim/redis/commands/members.h"
+
+static bool has(const struct query *query, const struct object *object, struct string word)
+{
+    const struct region *region = &query->world->region;
+    return object->type == OBJECT_SET ? set_has(region, object, word)
+                                      : dict_find(region, &object->dict, word) != NULL;
+}
+
+/* Does the command name all members?  It may name one twice. */
+static bool names_all(const struct query *query, const struct object *object)
+{
+    struct region *region = &query->world->region;
+    struct object named = {.type = OBJECT_SET};
+    for (uint32_t i = 2; i < query->count; i++)
+        if (has(query, object, query->words[i]))
+            set_add(region, &named, query->words[i]);
+    uint32_t count = object_count(&named);
+    set_release(region, &named);
+    return count == object_count(object);
+}
+
+void members_remove(struct query *query, enum object_type type, enum edit_op op)
+{
+    struct object *object;
+    uint32_t named = 0;
+    if (!query_object(query, 1, type, &object))
+        return;
+    for (uint32_t i = 2; object != NULL && i < query->count; i++)
+        named += has(query, object, query->words[i]);
+    if (named == 0) {
+        reply_integer(query->reply, 0);
+        return;
+    }
+    uint32_t before = object_count(object), removed = before;
+    if (named >= before && names_all(query, object)) {
+        query_delete(query, query->words[1], 0);
+    } else {
+        query_edit(query, query->words[1], op, query->words + 2, query->count - 2, 0);
+        removed = before - object_count(object);
+    }
+    query_changed(query, removed);
+    reply_integer(query->reply, removed);
+}

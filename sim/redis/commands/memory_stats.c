@@ -1,0 +1,36 @@
+/* MEMORY STATS (object.c of Redis 7.0): the fields that the lab counts, in Redis's order. */
+#include "sim/redis/commands/query.h"
+
+#define ENTRY_BYTES  24u /* sizeof dictEntry */
+#define OBJECT_BYTES 16u
+
+void redis_memory_stats(struct query *query)
+{
+    const struct store *store = store_at(query->world, query->id);
+    const struct keyspace *keys = &store->keys;
+    uint64_t used = used_memory(query->world, query->id);
+    uint64_t backlog = repl_buffer_bytes(query->world, query->id);
+    uint64_t grown = keys->data_bytes + keyspace_table_bytes(keys) + store->aof.buffer_bytes +
+                     store->output_bytes + backlog;
+    uint64_t entries = keys->keys * (ENTRY_BYTES + OBJECT_BYTES) + keys->expires * ENTRY_BYTES;
+    uint64_t dataset = keys->data_bytes > entries ? keys->data_bytes - entries : 0;
+    const struct {
+        const char *name;
+        uint64_t number;
+    } fields[] = {{"peak.allocated", store->peak_memory > used ? store->peak_memory : used},
+                  {"total.allocated", used},
+                  {"startup.allocated", used - grown},
+                  {"replication.backlog", backlog},
+                  {"clients.normal", store->output_bytes},
+                  {"aof.buffer", store->aof.buffer_bytes},
+                  {"overhead.total", used - dataset},
+                  {"keys.count", keys->keys},
+                  {"keys.bytes-per-key", keys->keys == 0 ? 0 : grown / keys->keys},
+                  {"dataset.bytes", dataset}};
+    const uint32_t count = sizeof fields / sizeof *fields;
+    reply_map(query->reply, count);
+    for (uint32_t i = 0; i < count; i++) {
+        reply_words(query->reply, fields[i].name);
+        reply_integer(query->reply, (int64_t)fields[i].number);
+    }
+}

@@ -1,0 +1,170 @@
+/*
+ * MONITOR: an app hears each command that runs, of apps and of simulated clients
+ * (replicationFeedMonitors of Redis 7.0, replication.c).  Passwords are left out.
+ */
+#include <string.h>
+
+#include "sim/net/bus_message.h"
+#include "sim/net/protocol.h"
+#include "sim/redis/commands/query.h"
+
+void redis_monitor(struct query *query)
+{
+    struct visitor *visitor = query->visitor;
+    if (visitor->multi == MULTI_RUNS) {
+        reply_error(query->reply, "ERR MONITOR isn't allowed for DENY BLOCKING client");
+        return;
+    }
+    if (visitor->connection != 0 && visitor->monitors == 0) { /* the visit of `tell` is over */
+        visitor->monitors = 1;
+        store_at(query->world, query->id)->visitors.monitors++;
+    }
+    reply_status(query->reply, "OK");
+}
+
+/* --- a line -------------------------------------------------------------------------------------
+ */
+
+static void words_raw(struct reply *line, const char *words)
+{
+    reply_raw(line, words, (uint32_t)strlen(words));
+}
+
+/* sdscatrepr */
+static void word_add(struct reply *line, struct string word)
+{
+    static const char digits[] = "0123456789abcdef", special[] = "\\\"\n\r\t\a\b",
+                      names[] = "\\\"nrtab";
+    words_raw(line, " \"");
+    for (uint32_t i = 0; i < word.bytes; i++) {
+        unsigned char c = (unsigned char)word.at[i];
+        const char *place = c == 0 ? NULL : strchr(special, c);
+        const char hex[] = {'\\', 'x', digits[c >> 4], digits[c & 15]};
+        if (place != NULL)
+            reply_raw(line, (const char[]){'\\', names[place - special]}, 2);
+        else if (c < ' ' || c > '~')
+            reply_raw(line, hex, 4);
+        else
+            reply_raw(line, word.at + i, 1);
+    }
+    words_raw(line, "\"");
+}
+
+/* "+1339518083.107412 [0 127.0.0.1:60866]"; `connection` 0: `tell` */
+static void head_add(struct reply *line, uint32_t id, uint32_t connection, uint32_t database,
+                     bool scripted)
+{
+    struct world *world = line->world;
+    char words[80];
+    struct text text = TEXT(words);
+    uint64_t us = world->date_ms * 1000 + world->now_ns / US_NS;
+    uint32_t peer = connection == 0 ? 0 : tcp_peer(world, connection, id);
+    text_add_char(&text, '+');
+    text_add_u64(&text, us / 1000000);
+    text_add_char(&text, '.');
+    for (uint64_t unit = 100000; unit > 0; unit /= 10)
+        text_add_char(&text, (char)('0' + us / unit % 10));
+    text_add(&text, " [");
+    text_add_u64(&text, database);
+    text_add_char(&text, ' ');
+    if (scripted) {
+        words_raw(line, words);
+        words_raw(line, "lua]");
+        return;
+    }
+    if (peer == 0 || component_at(world, peer)->kind == KIND_GUEST)
+        text_add(&text, "127.0.0.1");
+    else
+        text_add_ip(&text, tcp_address(world, component_at(world, peer)->machine));
+    text_add_char(&text, ':');
+    text_add_u64(&text, peer == 0 ? 0 : tcp_port(world, connection, peer));
+    text_add_char(&text, ']');
+    words_raw(line, words);
+}
+
+/* To all who listen. */
+static void line_send(struct reply *line, uint32_t id)
+{
+    struct world *world = line->world;
+    const struct store *store = store_at(world, id);
+    words_raw(line, "\r\n");
+    for (uint32_t i = store->clients.count; i-- > 0;) {
+        const struct store_client *client = vector_at(&world->region, &store->clients, i);
+        const struct visitor *visitor = visitor_of(world, id, client->connection);
+        if (visitor != NULL && visitor->monitors != 0)
+            query_push(world, id, client->connection, line);
+    }
+    reply_release(line);
+}
+
+/* --- commands -----------------------------------------------------------------------------------
+ */
+
+/* The first word that is a password, or a name that goes with one. */
+static uint32_t secret_from(const struct query *query)
+{
+    if (string_is(query->words[0], "AUTH"))
+        return 1;
+    for (uint32_t i = 2; string_is(query->words[0], "HELLO") && i < query->count; i++)
+        if (string_is(query->words[i], "AUTH"))
+            return i + 1;
+    return UINT32_MAX;
+}
+
+void monitor_heard(const struct query *query)
+{
+    struct reply line = {.world = query->world, .protocol = 2};
+    uint32_t secret = secret_from(query);
+    if (store_at(query->world, query->id)->visitors.monitors == 0 ||
+        (query->row->flags & COMMAND_UNSEEN) != 0)
+        return;
+    head_add(&line, query->id, query->visitor->connection, query->visitor->database,
+             query->scripted);
+    for (uint32_t i = 0; i < query->count; i++) {
+        bool hidden = i >= secret && (i < secret + 2 || secret == 1);
+        word_add(&line, hidden ? string_of("(redacted)") : query->words[i]);
+    }
+    line_send(&line, query->id);
+}
+
+/* What a simulated client wrote is what the key holds now. */
+static struct string value_of(struct world *world, uint32_t id, const struct message *request)
+{
+    const struct keyspace *keys = &store_at(world, id)->keys;
+    const struct key_row *row = key_row(world, keys, (uint32_t)request->command.key);
+    return row == NULL || row->holds == 0 ? (struct string){"", 0} : key_string(world, keys, row);
+}
+
+void monitor_heard_message(struct world *world, uint32_t id, uint32_t connection,
+                           const struct message *request)
+{
+    if (connection == 0 || store_at(world, id)->visitors.monitors == 0)
+        return;
+    struct reply line = {.world = world, .protocol = 2};
+    char words[100], word[40];
+    struct text text = TEXT(words);
+    const char *list = words;
+    struct string said[2] = {{"", 0}, {"", 0}};
+    bool shown = request->type == RESP_SET || request->type == RESP_GET ||
+                 request->type == RESP_INCR || request->type == RESP_DEL ||
+                 request->type == RESP_PING || request->type == RESP_WAIT ||
+                 request->type == RESP_INFO || request->type == RESP_PSUBSCRIBE ||
+                 request->type == RESP_POST;
+    if (!shown)
+        return;
+    text_clear(&text);
+    message_words(&text, request);
+    head_add(&line, id, connection, 0, false);
+    while (text_list_next(&list, word, sizeof word))
+        word_add(&line, string_of(word));
+    if (request->type == RESP_SET)
+        word_add(&line, value_of(world, id, request));
+    if (request->type == RESP_WAIT)
+        word_add(&line, string_of("0"));
+    if (request->type == RESP_POST && post_of(request) != 0) {
+        pubsub_room_words(world, post_of(request), said);
+        word_add(&line, said[0]);
+        word_add(&line, said[1]);
+    }
+    line_send(&line, id);
+}

@@ -1,0 +1,80 @@
+/* Strings that are numbers: INCR and its sisters (t_string.c of Redis 7.0). */
+#include "sim/redis/object/decimal.h"
+#include "sim/redis/commands/query.h"
+
+static const char not_a_float[] = "ERR value is not a valid float";
+
+/* Adds to the number that the key holds; `edit`: the log has the command as it was said. */
+static void add(struct query *query, int64_t more, bool edit)
+{
+    uint32_t key;
+    int64_t number = 0;
+    const struct key_row *row = query_row(query, query->words[1], &key);
+    enum object_type type = key_type(query->world, query_keys(query), row);
+    if (type != OBJECT_NONE && type != OBJECT_STRING) {
+        reply_error(query->reply, wrong_type);
+        return;
+    }
+    if (row != NULL && !key_number(query->world, query_keys(query), row, &number)) {
+        reply_error(query->reply, not_an_integer);
+        return;
+    }
+    if (more < 0 ? number < INT64_MIN - more : number > INT64_MAX - more) {
+        reply_error(query->reply, "ERR increment or decrement would overflow");
+        return;
+    }
+    if (edit)
+        query_edit_number(query, query->words[1], EDIT_INCRBY, more, NULL, 0);
+    else
+        change_incr(query->world, query->id,
+                    row != NULL ? key : query_key(query, query->words[1], true), 0);
+    reply_integer(query->reply, number + more);
+}
+
+void redis_incr(struct query *query)
+{
+    add(query, 1, false);
+}
+
+void redis_decr(struct query *query)
+{
+    add(query, -1, true);
+}
+
+/* INCRBY and DECRBY. */
+void redis_incrby(struct query *query)
+{
+    int64_t more;
+    bool down = query->row->name[0] == 'D';
+    if (!query_number(query, 2, &more))
+        return;
+    if (down && more == INT64_MIN)
+        reply_error(query->reply, "ERR decrement would overflow");
+    else
+        add(query, down ? -more : more, true);
+}
+
+/* The log has a SET: who reads it need not compute the same. */
+void redis_incrbyfloat(struct query *query)
+{
+    char digits[DECIMAL_BYTES];
+    struct text text = TEXT_CLEARED(digits);
+    struct decimal number = {0}, more;
+    struct string value;
+    bool there;
+    if (!query_string(query, 1, &value, &there))
+        return;
+    if ((there && !decimal_read(value, &number)) || !decimal_read(query->words[2], &more)) {
+        reply_error(query->reply, not_a_float);
+        return;
+    }
+    number = decimal_sum(number, more);
+    if (number.infinite) {
+        reply_error(query->reply, "ERR increment would produce NaN or Infinity");
+        return;
+    }
+    decimal_write(&text, number);
+    value = (struct string){digits, (uint32_t)text.used};
+    query_set(query, query->words[1], value, ENTRY_KEEPTTL);
+    reply_word(query->reply, value);
+}

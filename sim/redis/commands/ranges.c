@@ -1,0 +1,68 @@
+/* Parts of strings: APPEND, SETRANGE, GETRANGE (t_string.c of Redis 7.0). */
+#include "sim/redis/commands/query.h"
+
+/* proto-max-bulk-len */
+#define STRING_MOST (512ll << 20)
+
+static bool fits(struct query *query, int64_t before, uint32_t more)
+{
+    if (before <= STRING_MOST - more)
+        return true;
+    return query_refuse(query, "ERR string exceeds maximum allowed size (proto-max-bulk-len)");
+}
+
+void redis_append(struct query *query)
+{
+    struct string value, more = query->words[2];
+    bool there;
+    if (!query_string(query, 1, &value, &there) || !fits(query, value.bytes, more.bytes))
+        return;
+    if (there)
+        query_edit(query, query->words[1], EDIT_APPEND, &more, 1, 0);
+    else
+        query_set(query, query->words[1], more, ENTRY_SAID);
+    reply_integer(query->reply, (int64_t)value.bytes + more.bytes);
+}
+
+void redis_setrange(struct query *query)
+{
+    struct string value, piece = query->words[3];
+    int64_t offset;
+    bool there;
+    if (!query_number(query, 2, &offset))
+        return;
+    if (offset < 0) {
+        reply_error(query->reply, "ERR offset is out of range");
+        return;
+    }
+    if (!query_string(query, 1, &value, &there))
+        return;
+    if (piece.bytes != 0) {
+        if (!fits(query, offset, piece.bytes))
+            return;
+        query_edit_number(query, query->words[1], EDIT_SETRANGE, offset, &piece, 0);
+    }
+    int64_t end = piece.bytes == 0 ? 0 : offset + piece.bytes;
+    reply_integer(query->reply, end > value.bytes ? end : value.bytes);
+}
+
+/* GETRANGE and SUBSTR.  An end before the first byte is the first byte, unlike that of LRANGE. */
+void redis_getrange(struct query *query)
+{
+    struct string value;
+    int64_t start, end;
+    bool there;
+    if (!query_number(query, 2, &start) || !query_number(query, 3, &end) ||
+        !query_string(query, 1, &value, &there))
+        return;
+    bool backwards = start < 0 && end < 0 && start > end;
+    start += start < 0 ? value.bytes : 0;
+    end += end < 0 ? value.bytes : 0;
+    start = start < 0 ? 0 : start;
+    end = end < 0 ? 0 : end;
+    end = end >= value.bytes ? (int64_t)value.bytes - 1 : end;
+    if (backwards || start > end)
+        reply_words(query->reply, "");
+    else
+        reply_word(query->reply, (struct string){value.at + start, (uint32_t)(end - start + 1)});
+}

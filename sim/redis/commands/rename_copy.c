@@ -1,0 +1,138 @@
+/*
+ * Another key gets a value: RENAME, RENAMENX, COPY, MOVE (db.c of Redis 7.0).
+ *
+ * It is made anew by edits, so that a log, a replica and a start need nothing else.  All of them
+ * belong to one command, which stands in the log as the client said it.
+ */
+#include "sim/redis/commands/streams.h"
+
+static const char no_such_key[] = "ERR no such key";
+static const char same_objects[] = "ERR source and destination objects are the same";
+
+static void object_give(struct query *query, const struct object *object, struct string to,
+                        uint16_t last)
+{
+    const struct object_kind *kind = object_kinds[object->type];
+    struct object_piece piece;
+    piece.next = 0;
+    while (kind->piece(&query->world->region, object, &piece)) {
+        bool more = piece.next < object_count(object);
+        query_edit(query, to, kind->refill, piece.words, piece.count, more ? ENTRY_MORE : last);
+        query->cost_ns += piece.count * (uint64_t)REPLY_ELEMENT_NS;
+    }
+}
+
+/* With its time to live.  flags: of the last entry. */
+static void value_give(struct query *query, const struct key_row *row, struct string to,
+                       uint16_t flags)
+{
+    struct world *world = query->world;
+    uint64_t expire_ms = key_expire_ms(world, query_keys(query), row);
+    const struct object *object = key_object(world, query_keys(query), row);
+    uint16_t last = expire_ms == 0 ? flags : ENTRY_MORE;
+    if (object != NULL && object->type == OBJECT_STREAM)
+        xstream_give(query, object, to, last);
+    else if (object != NULL)
+        object_give(query, object, to, last);
+    else
+        query_set(query, to, key_string(world, query_keys(query), row), last | ENTRY_SAID);
+    if (expire_ms != 0)
+        change_time_said(world, query->id, query_key(query, to, true), expire_ms, flags,
+                         query_said_bytes(query));
+}
+
+/* RENAME and RENAMENX. */
+void redis_rename(struct query *query)
+{
+    struct string from = query->words[1], to = query->words[2];
+    const struct key_row *row = query_row(query, from, NULL);
+    bool careful = query->row->arity == 3 && query->row->name[6] == 'N', moves;
+    if (row == NULL) {
+        reply_error(query->reply, no_such_key);
+        return;
+    }
+    moves = !string_equals(from, to);
+    if (moves && query_row(query, to, NULL) != NULL) {
+        moves = !careful;
+        if (moves)
+            query_delete(query, to, ENTRY_MORE);
+    }
+    if (moves) {
+        value_give(query, row, to, ENTRY_MORE);
+        query_delete(query, from, 0);
+        query_changed(query, 1);
+    }
+    if (careful)
+        reply_integer(query->reply, moves);
+    else
+        reply_status(query->reply, "OK");
+}
+
+static bool options_read(struct query *query, bool *replace, uint32_t *database)
+{
+    for (uint32_t i = 3; i < query->count; i++) {
+        if (query_is(query, i, "REPLACE")) {
+            *replace = true;
+        } else if (query_is(query, i, "DB") && i + 1 < query->count) {
+            if (!query_database(query, ++i, database))
+                return false;
+        } else {
+            return query_refuse(query, syntax_error);
+        }
+    }
+    return true;
+}
+
+/* False: there is no such key, or `to` is there and has to stay. */
+static bool copied(struct query *query, struct string to, uint32_t database, bool replace,
+                   uint16_t flags)
+{
+    uint32_t own = query->visitor->database;
+    const struct key_row *row = query_row(query, query->words[1], NULL);
+    query->visitor->database = database;
+    bool there = row != NULL && query_row(query, to, NULL) != NULL;
+    bool copies = row != NULL && (!there || replace);
+    if (copies && there)
+        query_delete(query, to, ENTRY_MORE);
+    if (copies)
+        value_give(query, row, to, flags);
+    query->visitor->database = own;
+    return copies;
+}
+
+void redis_copy(struct query *query)
+{
+    uint32_t database = query->visitor->database;
+    bool replace = false;
+    if (!options_read(query, &replace, &database))
+        return;
+    if (database == query->visitor->database && string_equals(query->words[1], query->words[2])) {
+        reply_error(query->reply, same_objects);
+        return;
+    }
+    bool copies = copied(query, query->words[2], database, replace, 0);
+    if (copies)
+        query_changed(query, 1);
+    reply_integer(query->reply, copies);
+}
+
+void redis_move(struct query *query)
+{
+    uint32_t database;
+    if (store_at(query->world, query->id)->cluster != 0) {
+        reply_error(query->reply, "ERR MOVE is not allowed in cluster mode");
+        return;
+    }
+    if (!query_database(query, 2, &database))
+        return;
+    if (database == query->visitor->database) {
+        reply_error(query->reply, same_objects);
+        return;
+    }
+    bool moves = copied(query, query->words[1], database, false, ENTRY_MORE);
+    if (moves) {
+        query_delete(query, query->words[1], 0);
+        query_changed(query, 1);
+    }
+    reply_integer(query->reply, moves);
+}

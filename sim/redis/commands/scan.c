@@ -1,0 +1,161 @@
+/* Which keys there are: KEYS, SCAN, RANDOMKEY (db.c of Redis 7.0). */
+#include "sim/engine/minmax.h"
+#include "sim/redis/commands/members.h"
+
+#define LOOK_NS    200u       /* at a key of a large table, which is not in the CPU's cache */
+#define LOOKS_MOST (1u << 16) /* of a SCAN where few numbers have a key */
+#define DRAWS_MOST 100u       /* of keys whose time is over */
+
+static bool is_selected(const struct query *query, uint32_t key)
+{
+    return key_database(query->world, key) == query->visitor->database;
+}
+
+static uint64_t selected_keys(const struct query *query)
+{
+    return database_count(query_keys(query), query->visitor->database).keys;
+}
+
+static bool is_there(const struct query *query, const struct key_row *row)
+{
+    uint64_t now_ms = query->world->now_ns / MS_NS, expire_ms;
+    if (row == NULL || row->holds == 0)
+        return false;
+    expire_ms = key_expire_ms(query->world, query_keys(query), row);
+    return expire_ms == 0 || expire_ms > now_ms;
+}
+
+void redis_keys(struct query *query)
+{
+    char numbered[KEY_NAME_BYTES];
+    struct string pattern = query->words[1];
+    bool all = string_is(pattern, "*");
+    if (query->visitor->database == 0 && !key_range_create_rows(query->world, query_keys(query))) {
+        reply_error(query->reply, "ERR KEYS would list over a million counted keys; use SCAN");
+        return;
+    }
+    uint32_t begun = reply_array_begin(query->reply), count = 0;
+    const struct key_row *row;
+    for (uint32_t key = UINT32_MAX;
+         (row = key_next(query->world, query_keys(query), &key)) != NULL;) {
+        if (!is_there(query, row) || !is_selected(query, key))
+            continue;
+        struct string name = key_name(query->world, key, numbered);
+        if (!all && !string_matches(pattern, name))
+            continue;
+        reply_word(query->reply, name);
+        count++;
+    }
+    reply_array_end(query->reply, begun, count);
+    query->cost_ns += selected_keys(query) * LOOK_NS + count * (uint64_t)REPLY_ELEMENT_NS;
+}
+
+/* --- SCAN ----------------------------------------------------------------------------------------
+ */
+
+/* The row of the first key from *key on that may be there; *key becomes its number.  NULL: there is
+ * none, or it looked for long, and goes on at *key; 0: at the end. */
+static const struct key_row *row_from(const struct query *query, uint32_t *key, uint32_t *looks)
+{
+    struct keyspace *keys = query_keys(query);
+    if (query->visitor->database != 0 && *key >> KEY_FAMILY_SHIFT < FAMILY_NAMED)
+        *key = (uint32_t)FAMILY_NAMED << KEY_FAMILY_SHIFT;
+    while (*key >> KEY_FAMILY_SHIFT < FAMILY_COUNT) {
+        if ((*key & KEY_NUMBER_MASK) >= keys->reach[*key >> KEY_FAMILY_SHIFT]) {
+            *key = ((*key >> KEY_FAMILY_SHIFT) + 1) << KEY_FAMILY_SHIFT;
+            continue;
+        }
+        const struct key_row *row = key_find(query->world, keys, *key);
+        if (row != NULL && row->holds != 0 && is_selected(query, *key))
+            return row;
+        *key = row == NULL ? (*key | (KEY_BLOCK_ROWS - 1)) + 1 : *key + 1;
+        if (++*looks > LOOKS_MOST)
+            return NULL;
+    }
+    *key = 0;
+    return NULL;
+}
+
+static bool scan_wants(struct query *query, const struct scan *scan, uint32_t key,
+                       struct string name)
+{
+    const struct key_row *row;
+    if (scan->pattern.at != NULL && !string_matches(scan->pattern, name))
+        return false;
+    row = change_lookup(query->world, query->id, key);
+    if (row == NULL)
+        return false;
+    enum object_type type = key_type(query->world, query_keys(query), row);
+    return scan->type.at == NULL || string_is(scan->type, object_kinds[type]->name);
+}
+
+/* The cursor is the number of the next key.  Keys are numbered once and for all, so none is missed
+ * that is there all the time, and none comes twice. */
+void redis_scan(struct query *query)
+{
+    char numbered[KEY_NAME_BYTES];
+    struct scan scan;
+    struct reply found = {.world = query->world, .protocol = query->reply->protocol};
+    uint32_t count = 0, looks = 0;
+    if (!scan_cursor(query, 1, &scan) || !scan_options(query, 2, &scan))
+        return;
+    uint32_t next = scan.cursor > UINT32_MAX ? UINT32_MAX : (uint32_t)scan.cursor;
+    for (; scan.count > 0 && row_from(query, &next, &looks) != NULL; scan.count--) {
+        struct string name = key_name(query->world, next, numbered);
+        query->cost_ns += LOOK_NS;
+        if (scan_wants(query, &scan, next++, name)) {
+            reply_word(&found, name);
+            count++;
+        }
+    }
+    if (scan.count == 0) /* is there another one? */
+        row_from(query, &next, &looks);
+    reply_array(query->reply, 2);
+    reply_number_word(query->reply, next);
+    reply_array(query->reply, count);
+    if (count != 0)
+        reply_raw(query->reply, reply_bytes(&found), found.used);
+    reply_release(&found);
+}
+
+/* --- RANDOMKEY -----------------------------------------------------------------------------------
+ */
+
+/* Where few rows of the table have a key, or one of this database, a draw may hit none. */
+static uint32_t draw(struct query *query)
+{
+    struct keyspace *keys = query_keys(query);
+    struct stream *stream = &store_at(query->world, query->id)->sampling;
+    if (keys->range.count != 0 && query->visitor->database == 0) {
+        const uint64_t place =
+            stream_below(stream, max_u64(keys->range.count, selected_keys(query)));
+        if (place < keys->range.count) /* The caller draws again if this key was deleted. */
+            return (uint32_t)place;
+    }
+    uint32_t key = key_draw(query->world, keys, stream);
+    for (uint32_t i = 0; i < DRAWS_MOST && key != UINT32_MAX; i++) {
+        if (is_selected(query, key))
+            return key;
+        key = key_draw(query->world, keys, stream);
+    }
+    key = UINT32_MAX;
+    uint64_t before = stream_below(stream, selected_keys(query));
+    const struct key_row *row;
+    while ((row = key_next(query->world, keys, &key)) != NULL)
+        if (row->holds != 0 && is_selected(query, key) && before-- == 0)
+            return key;
+    return UINT32_MAX;
+}
+
+void redis_randomkey(struct query *query)
+{
+    char numbered[KEY_NAME_BYTES];
+    for (uint32_t i = 0; i < DRAWS_MOST && selected_keys(query) != 0; i++) {
+        uint32_t key = draw(query);
+        if (key != UINT32_MAX && change_lookup(query->world, query->id, key) != NULL) {
+            reply_word(query->reply, key_name(query->world, key, numbered));
+            return;
+        }
+    }
+    reply_nil(query->reply);
+}

@@ -1,0 +1,306 @@
+/* A script runs: which of its commands are refused, and what it costs (script.c of Redis 7.0). */
+#include <string.h>
+
+#include "sim/redis/commands/unsupported.h"
+#include "sim/redis/commands/scripts.h"
+
+#define START_NS       2000u
+#define INSTRUCTION_NS 7u
+#define HOLDS_NS       (100 * US_NS) /* a script that takes longer is answered behind that time */
+/* A script counts as endless beyond these: instructions of Lua, and the work of its commands in
+ * nanoseconds of CPU time, to which each byte of their words and answers adds WORK_OF_BYTE. */
+#define INSTRUCTIONS_MOST 100000000u
+#define WORK_MOST         (2 * SECOND_NS)
+#define WORK_OF_BYTE      8u
+#define LOG_NOTICE        2 /* loglevel */
+
+struct run {
+    struct query *query;
+    struct visitor visitor; /* the script's own client: its SELECT is not its caller's */
+    struct reply reply;     /* of its last command */
+    unsigned flags;         /* enum script_flag */
+    unsigned repl;          /* enum script_repl */
+    uint32_t slot;
+    bool wrote;
+    uint64_t ns, work;
+};
+
+/* --- why not ---------------------------------------------------------------------------------- */
+
+/* Whether the list has the command; of a subcommand, its command. */
+static bool is_among(const struct redis_command *row, const char *list)
+{
+    char name[32] = " ";
+    size_t bytes = strcspn(row->name, "|");
+    memcpy(name + 1, row->name, bytes);
+    name[bytes + 1] = ' ';
+    return strstr(list, name) != NULL;
+}
+
+static bool is_forbidden(const struct redis_command *row)
+{
+    return strstr(row->name, "|HELP") == NULL &&
+           (strcmp(row->name, "CLUSTER|RESET") == 0 ||
+            is_among(row, " ACL AUTH BGREWRITEAOF BGSAVE BLMOVE BLPOP BRPOP BRPOPLPUSH BZPOPMAX"
+                          " BZPOPMIN CLIENT CONFIG DEBUG DISCARD EVAL EVALSHA EVALSHA_RO EVAL_RO"
+                          " EXEC FAILOVER FUNCTION HELLO LATENCY MODULE MONITOR MULTI PSUBSCRIBE"
+                          " PUNSUBSCRIBE QUIT REPLCONF REPLICAOF RESET ROLE SAVE SCRIPT SHUTDOWN"
+                          " SLAVEOF SSUBSCRIBE SUBSCRIBE SUNSUBSCRIBE UNSUBSCRIBE UNWATCH WAIT"
+                          " WATCH "));
+}
+
+/* Once a script has written, it may go on: half of it must not stay. */
+static const char *write_refusal(const struct run *run, unsigned flags, struct text *room)
+{
+    struct world *world = run->query->world;
+    uint32_t id = run->query->id;
+    enum resp_type why = RESP_OK;
+    if (run->repl != (SCRIPT_REPL_AOF | SCRIPT_REPL_REPLICA))
+        return "ERR The lab logs and replicates every write: use redis.set_repl(redis.REPL_ALL)";
+    if (run->wrote)
+        return NULL;
+    bool refuses = repl_refuses_write(world, id, &why);
+    if (refuses && why != RESP_NOREPLICAS)
+        return "READONLY You can't write against a read only replica.";
+    if (store_denies(world, id) != RESP_OK) {
+        if (store_at(world, id)->bgsave_failed != 0 && save_rules_on(world, id))
+            return misconf_rdb;
+        misconf_aof_add(room, world, id);
+        return room->at;
+    }
+    if (refuses)
+        return "NOREPLICAS Not enough good replicas to write.";
+    if (run->query->no_room && (flags & COMMAND_GROWS) != 0 && (run->flags & SCRIPT_ALLOW_OOM) == 0)
+        return "OOM command not allowed when used memory > 'maxmemory'.";
+    return NULL;
+}
+
+static const char *cluster_refusal(struct run *run, struct query *call)
+{
+    if (cluster_query_elsewhere(call)) {
+        const char *said = reply_bytes(call->reply);
+        bool down = call->reply->used > 16 && memcmp(said, "-CLUSTERDOWN The", 16) == 0;
+        reply_release(call->reply);
+        if (!down)
+            return "ERR Script attempted to access a non local key in a cluster node";
+        return parameter_get(call->world, call->id, STORE_CLUSTER_ALLOW_READS_WHEN_DOWN) != 0
+                   ? "ERR Script attempted to execute a write command while the cluster is down "
+                     "and readonly"
+                   : "ERR Script attempted to execute a command while the cluster is down";
+    }
+    uint32_t slot = cluster_query_slot(call);
+    if (slot == SLOT_OF_NO_KEY ||
+        (run->flags & (SCRIPT_DECLARED | SCRIPT_CROSS_SLOT)) != SCRIPT_DECLARED)
+        return NULL;
+    run->slot = run->slot == SLOT_OF_NO_KEY ? slot : run->slot;
+    return run->slot == slot
+               ? NULL
+               : "ERR Script attempted to access keys that do not hash to the same slot";
+}
+
+static const char *call_refusal(struct run *run, struct query *call, struct text *room)
+{
+    const struct redis_command *row = call->row;
+    int count = (int)call->count;
+    if (row == NULL || ((row->flags & COMMAND_HAS_PARTS) != 0 && count > 1)) {
+        missing_note(call->world, call->id, call->words, row == NULL ? 1 : 2);
+        call->row = NULL;
+        return "ERR Unknown Redis command called from script";
+    }
+    if (row->arity < 0 ? count < -row->arity : count != row->arity)
+        return "ERR Wrong number of args calling Redis command from script";
+    if (is_forbidden(row))
+        return "ERR This Redis command is not allowed from script";
+    if (repl_refuses_read(call->world, call->id) && (row->flags & COMMAND_LOADING) == 0 &&
+        !is_among(row, " CLUSTER ECHO READONLY READWRITE "))
+        return "ERR Can not execute the command on a stale replica";
+    if ((run->flags & SCRIPT_NO_WRITES) != 0 &&
+        ((row->flags & (COMMAND_WRITES | COMMAND_PUSHES)) != 0 || is_among(row, " PFCOUNT ")))
+        return "ERR Write commands are not allowed from read-only scripts.";
+    if ((row->flags & COMMAND_WRITES) != 0) {
+        const char *why = write_refusal(run, row->flags, room);
+        if (why != NULL)
+            return why;
+        run->wrote = true;
+    }
+    return store_at(call->world, call->id)->cluster != 0 ? cluster_refusal(run, call) : NULL;
+}
+
+/* --- what the engine asks --------------------------------------------------------------------- */
+
+static void call_run(struct run *run, const struct string *words, uint32_t count)
+{
+    char room[100] = "";
+    struct text text = TEXT(room);
+    struct query call = {.world = run->query->world,
+                         .id = run->query->id,
+                         .count = count,
+                         .words = words,
+                         .visitor = &run->visitor,
+                         .reply = &run->reply,
+                         .row = command_meant(words, count),
+                         .scripted = true};
+    const char *why = call_refusal(run, &call, &text);
+    if (why == NULL) {
+        query_call(&call);
+    } else {
+        reply_error(call.reply, why);
+        calls_answered(&call, 0, false, 0);
+    }
+    run->ns += TURN_COMMAND_NS + call.cost_ns;
+}
+
+static struct script_bytes host_call(void *user, const struct script_bytes *said, uint32_t count,
+                                     int protocol)
+{
+    struct run *run = user;
+    struct region *region = &run->query->world->region;
+    uint64_t bytes = count * sizeof(struct string);
+    for (uint32_t i = 0; i < count; i++)
+        bytes += (uint64_t)said[i].bytes + 1;
+    run->work += (bytes - count * sizeof(struct string) + run->reply.used) * WORK_OF_BYTE;
+    reply_release(&run->reply);
+    bool may = run->ns + run->work <= WORK_MOST && store_is_up(run->query->world, run->query->id);
+    ref at = may ? arena_take(region, bytes) : 0;
+    if (at == 0)
+        return (struct script_bytes){NULL, 0};
+    struct string *words = arena_at(region, at);
+    char *to = (char *)(words + count);
+    for (uint32_t i = 0; i < count; i++) { /* each gets its NUL */
+        if (said[i].bytes != 0)
+            memcpy(to, said[i].at, said[i].bytes);
+        to[said[i].bytes] = '\0';
+        words[i] = (struct string){to, said[i].bytes};
+        to += said[i].bytes + 1;
+    }
+    run->reply.protocol = run->visitor.protocol = (uint32_t)protocol;
+    call_run(run, words, count);
+    arena_give(region, at, bytes);
+    return (struct script_bytes){run->reply.used == 0 ? NULL : reply_bytes(&run->reply),
+                                 run->reply.used};
+}
+
+static void host_log(void *user, int level, struct script_bytes line)
+{
+    const struct run *run = user;
+    char words[160] = "";
+    for (uint32_t i = 0; i < line.bytes && i + 1 < sizeof words; i++)
+        words[i] = (char)((unsigned char)line.at[i] < ' ' ? ' ' : line.at[i]);
+    if (level >= LOG_NOTICE)
+        component_log(run->query->world, run->query->id, words);
+}
+
+static void host_set_repl(void *user, unsigned repl)
+{
+    ((struct run *)user)->repl = repl;
+}
+
+static void host_answer(void *user, const char *at, uint32_t bytes)
+{
+    reply_raw(((struct run *)user)->query->reply, at, bytes);
+}
+
+static struct script_host host_of(struct run *run)
+{
+    return (struct script_host){run, host_call, host_log, host_set_repl, sha1_hex, host_answer};
+}
+
+static struct script_job job_of(const struct query *query, const struct script *script)
+{
+    struct script_job job = {.text = {script->text.at, script->text.bytes},
+                             .protocol = (int)query->reply->protocol,
+                             .instruction_limit = INSTRUCTIONS_MOST};
+    memcpy(job.sha, script->sha, sizeof job.sha);
+    return job;
+}
+
+/* --- a script --------------------------------------------------------------------------------- */
+
+bool script_compiles(struct query *query, const struct script *script)
+{
+    struct run run = {.query = query};
+    const struct script_host host = host_of(&run);
+    struct script_job job = job_of(query, script);
+    if (script_engine() != NULL)
+        return script_engine()->check(&job, &host);
+    return query_refuse(query, "ERR This build of the lab has no Lua, so it cannot run scripts");
+}
+
+/* The other refusals for a #! line come from script_command_flags. */
+static const char *start_refusal(const struct query *query, unsigned flags, bool read_only)
+{
+    if ((flags & SCRIPT_NO_CLUSTER) != 0 && store_at(query->world, query->id)->cluster != 0)
+        return "ERR Can not run script on cluster, 'no-cluster' flag is set.";
+    if (read_only && (flags & (SCRIPT_DECLARED | SCRIPT_NO_WRITES)) == SCRIPT_DECLARED)
+        return "ERR Can not execute a script with write flag using *_ro command.";
+    return NULL;
+}
+
+/* The script raised or returned the error of its last command. */
+static bool passes_error_on(const struct run *run, uint32_t begun)
+{
+    const struct reply *reply = run->query->reply;
+    uint32_t bytes = run->reply.used;
+    return bytes > 2 && reply_bytes(&run->reply)[0] == '-' && reply->used - begun >= bytes &&
+           memcmp(reply_bytes(reply) + begun, reply_bytes(&run->reply), bytes - 2) == 0;
+}
+
+static void job_run(struct run *run, struct script_job *job)
+{
+    struct query *query = run->query;
+    struct store *store = store_at(query->world, query->id);
+    struct scripts *scripts = scripts_of(query->world, query->id);
+    const struct script_host host = host_of(run);
+    uint64_t extra_ns = store->extra_ns;
+    uint32_t begun = query->reply->used;
+    bool alone = store->asked.open == 0;
+    job->random = scripts->random;
+    change_multi(query->world, query->id);
+    enum script_end end = script_engine()->run(job, &host);
+    if (!store_is_up(query->world, query->id))
+        return;
+    scripts->random = job->random;
+    store->extra_ns = extra_ns; /* the time of its commands is part of its own */
+    if (end == SCRIPT_ENDLESS) {
+        store->tools.stuck = STUCK_NEW;
+        scripts->stuck = (struct stuck_script){.wrote = run->wrote, .line = job->line};
+        memcpy(scripts->stuck.sha, job->sha, sizeof job->sha);
+        return;
+    }
+    if (alone)
+        change_exec(query->world, query->id);
+    query->counted = passes_error_on(run, begun);
+    uint64_t ns = START_NS + run->ns + job->instructions * INSTRUCTION_NS;
+    *(ns < HOLDS_NS ? &query->cost_ns : &query->held_ns) += ns;
+}
+
+void script_run(struct query *query, const struct script *script, uint32_t keys, bool read_only)
+{
+    const char *why = start_refusal(query, script->flags, read_only);
+    if (why != NULL) {
+        reply_error(query->reply, why);
+        return;
+    }
+    uint32_t count = query->count - 3;
+    uint64_t bytes = ((uint64_t)count + 1) * sizeof(struct script_bytes);
+    ref at = arena_take(&query->world->region, bytes);
+    if (at == 0)
+        return;
+    struct script_bytes *words = arena_at(&query->world->region, at);
+    for (uint32_t i = 0; i < count; i++)
+        words[i] = (struct script_bytes){query->words[i + 3].at, query->words[i + 3].bytes};
+    struct run run = {.query = query,
+                      .visitor = *query->visitor,
+                      .reply = {.world = query->world},
+                      .flags = script->flags | (read_only ? SCRIPT_NO_WRITES : 0u),
+                      .repl = SCRIPT_REPL_AOF | SCRIPT_REPL_REPLICA,
+                      .slot = cluster_query_slot(query)};
+    run.visitor.multi = MULTI_RUNS; /* no command of it waits */
+    struct script_job job = job_of(query, script);
+    job.words = words;
+    job.keys = keys;
+    job.arguments = count - keys;
+    job_run(&run, &job);
+    reply_release(&run.reply);
+    arena_give(&query->world->region, at, bytes);
+}

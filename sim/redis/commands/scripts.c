@@ -1,0 +1,240 @@
+/* EVAL and SCRIPT: the cache of scripts, and their #! line (eval.c of Redis 7.0). */
+#include "sim/redis/commands/scripts.h"
+
+#include <string.h>
+
+#define BUSY_MS         5000u /* busy-reply-threshold */
+#define CACHE_ROW_BYTES 104u  /* its name, dictEntry, luaScript and the text's robj */
+
+struct scripts *scripts_of(struct world *world, uint32_t id)
+{
+    struct tools *tools = &store_at(world, id)->tools;
+    if (tools->scripts == 0) {
+        tools->scripts = arena_take(&world->region, sizeof(struct scripts));
+        if (tools->scripts == 0)
+            return NULL;
+        *(struct scripts *)arena_at(&world->region, tools->scripts) =
+            (struct scripts){.busy_ms = BUSY_MS};
+    }
+    return arena_at(&world->region, tools->scripts);
+}
+
+static const struct scripts *scripts_if(const struct world *world, uint32_t id)
+{
+    ref at = store_at(world, id)->tools.scripts;
+    return at == 0 ? NULL : arena_at(&world->region, at);
+}
+
+uint32_t scripts_count(const struct world *world, uint32_t id)
+{
+    return scripts_if(world, id) == NULL ? 0 : scripts_if(world, id)->cache.rows.count;
+}
+
+uint64_t scripts_busy_ms(const struct world *world, uint32_t id)
+{
+    return scripts_if(world, id) == NULL ? BUSY_MS : scripts_if(world, id)->busy_ms;
+}
+
+static void cache_clear(struct world *world, uint32_t id)
+{
+    struct scripts *scripts = scripts_of(world, id);
+    for (uint32_t i = 0; i < scripts->cache.rows.count; i++) {
+        uint64_t value = dict_at(&world->region, &scripts->cache, i)->value;
+        arena_give(&world->region, (ref)value, (value >> 32) + 1);
+    }
+    dict_clear(&world->region, &scripts->cache);
+    scripts->text_bytes = store_at(world, id)->tools.script_bytes = 0;
+}
+
+void scripts_forget(struct world *world, uint32_t id)
+{
+    if (scripts_if(world, id) == NULL)
+        return;
+    stuck_forget(world, id);
+    cache_clear(world, id);
+    arena_give(&world->region, store_at(world, id)->tools.scripts, sizeof(struct scripts));
+}
+
+/* --- the #! line ------------------------------------------------------------------------------ */
+
+/* Takes what comes before the first of these characters out of `rest`. */
+static struct string piece_take(struct string *rest, const char *ends)
+{
+    struct string piece = {rest->at, 0};
+    while (piece.bytes < rest->bytes && strchr(ends, piece.at[piece.bytes]) == NULL)
+        piece.bytes++;
+    uint32_t taken = piece.bytes + (piece.bytes < rest->bytes);
+    *rest = (struct string){rest->at + taken, rest->bytes - taken};
+    return piece;
+}
+
+/* False: *wrong is no flag. */
+static bool flags_read(struct string list, unsigned *flags, struct string *wrong)
+{
+    static const char *const names[] = {"no-writes", "allow-oom", "allow-stale", "no-cluster",
+                                        "allow-cross-slot-keys"};
+    const char *end = list.at + list.bytes;
+    for (bool more = list.bytes != 0; more; more = wrong->at + wrong->bytes < end) {
+        unsigned i = 0;
+        *wrong = piece_take(&list, ",");
+        while (i < sizeof names / sizeof *names && !string_equals(*wrong, string_of(names[i])))
+            i++;
+        if (i == sizeof names / sizeof *names)
+            return false;
+        *flags |= 1u << i;
+    }
+    return true;
+}
+
+/* NULL, or an error in which {0} stands for *wrong. */
+static const char *script_read(struct string text, struct script *script, struct string *wrong)
+{
+    script->text = *wrong = text;
+    script->flags = 0;
+    if (strncmp(text.at, "#!", 2) != 0)
+        return NULL;
+    const char *end = strchr(text.at, '\n');
+    if (end == NULL)
+        return "ERR Invalid script shebang";
+    struct string line = {text.at, (uint32_t)(end - text.at)};
+    script->text = (struct string){end, text.bytes - line.bytes};
+    script->flags = SCRIPT_DECLARED;
+    *wrong = piece_take(&line, " \t\r");
+    if (!string_equals(*wrong, string_of("#!lua")))
+        return "ERR Unexpected engine in script shebang: {0}";
+    while (line.bytes != 0) {
+        *wrong = piece_take(&line, " \t\r");
+        if (wrong->bytes == 0)
+            continue;
+        if (strncmp(wrong->at, "flags=", 6) != 0)
+            return "ERR Unknown lua shebang option: {0}";
+        if (!flags_read((struct string){wrong->at + 6, wrong->bytes - 6}, &script->flags, wrong))
+            return "ERR Unexpected flag in script shebang: {0}";
+    }
+    return NULL;
+}
+
+/* --- the cache -------------------------------------------------------------------------------- */
+
+/* By its SHA-1, in small or capital letters. */
+static bool script_find(const struct query *query, struct string sha, struct script *script)
+{
+    const struct scripts *scripts = scripts_if(query->world, query->id);
+    const struct region *region = &query->world->region;
+    if (scripts == NULL || sha.bytes != SHA1_HEX_BYTES)
+        return false;
+    for (uint32_t i = 0; i <= SHA1_HEX_BYTES; i++)
+        script->sha[i] = (char)(sha.at[i] >= 'A' && sha.at[i] <= 'Z' ? sha.at[i] + 32 : sha.at[i]);
+    const struct dict_row *row =
+        dict_find(region, &scripts->cache, (struct string){script->sha, SHA1_HEX_BYTES});
+    if (row == NULL)
+        return false;
+    const struct string text = {arena_at(region, (ref)row->value), (uint32_t)(row->value >> 32)};
+    return script_read(text, script, &sha) == NULL;
+}
+
+/* False: it is no script, and the answer says why. */
+static bool script_load(struct query *query, struct string text, struct script *script)
+{
+    struct region *region = &query->world->region;
+    struct string sha = {script->sha, SHA1_HEX_BYTES}, wrong;
+    sha1_hex(text.at, text.bytes, script->sha);
+    if (script_find(query, sha, script))
+        return true;
+    const char *why = script_read(text, script, &wrong);
+    if (why != NULL)
+        reply_error_of(query->reply, why, wrong, wrong);
+    if (why != NULL || !script_compiles(query, script))
+        return false;
+    bool made;
+    struct scripts *scripts = scripts_of(query->world, query->id);
+    ref at = scripts == NULL ? 0 : arena_take(region, (uint64_t)text.bytes + 1);
+    struct dict_row *row = at == 0 ? NULL : dict_put(region, &scripts->cache, sha, &made);
+    if (row == NULL)
+        return false;
+    memcpy(arena_at(region, at), text.at, (size_t)text.bytes + 1);
+    row->value = (uint64_t)text.bytes << 32 | at;
+    scripts->text_bytes += CACHE_ROW_BYTES + sds_bytes(text.bytes);
+    store_at(query->world, query->id)->tools.script_bytes =
+        scripts->text_bytes + dict_slots(&scripts->cache) * 8;
+    return true;
+}
+
+/* --- commands --------------------------------------------------------------------------------- */
+
+static bool is_by_sha(const struct query *query)
+{
+    return query->row->name[4] == 'S';
+}
+
+static bool is_read_only(const struct query *query)
+{
+    return (query->row->flags & COMMAND_READS) != 0;
+}
+
+unsigned script_command_flags(const struct query *query)
+{
+    struct script script;
+    struct string wrong;
+    unsigned flags = query->row->flags;
+    bool known = is_by_sha(query) ? script_find(query, query->words[1], &script)
+                                  : script_read(query->words[1], &script, &wrong) == NULL;
+    if (!known || script.flags == 0)
+        return flags | COMMAND_READS | (is_read_only(query) ? 0u : COMMAND_PUSHES);
+    if ((script.flags & (SCRIPT_ALLOW_OOM | SCRIPT_NO_WRITES)) == 0)
+        flags |= COMMAND_GROWS;
+    if ((script.flags & SCRIPT_NO_WRITES) == 0)
+        flags |= COMMAND_WRITES;
+    return (script.flags & SCRIPT_ALLOW_STALE) != 0 ? flags & ~(unsigned)COMMAND_READS
+                                                    : flags | COMMAND_READS;
+}
+
+void redis_eval(struct query *query)
+{
+    static const char unknown[] = "NOSCRIPT No matching script. Please use EVAL.";
+    struct script script;
+    int64_t keys;
+    monitor_heard(query); /* before the commands that it calls */
+    if (is_by_sha(query) && query->words[1].bytes != SHA1_HEX_BYTES) {
+        reply_error(query->reply, unknown);
+        return;
+    }
+    if (!query_number(query, 2, &keys))
+        return;
+    if (keys > query->count - 3)
+        reply_error(query->reply, "ERR Number of keys can't be greater than number of args");
+    else if (keys < 0)
+        reply_error(query->reply, "ERR Number of keys can't be negative");
+    else if (is_by_sha(query) ? script_find(query, query->words[1], &script)
+                              : script_load(query, query->words[1], &script))
+        script_run(query, &script, (uint32_t)keys, is_read_only(query));
+    else if (is_by_sha(query))
+        reply_error(query->reply, unknown);
+}
+
+void redis_script_load(struct query *query)
+{
+    struct script script;
+    if (script_load(query, query->words[2], &script))
+        reply_words(query->reply, script.sha);
+}
+
+void redis_script_exists(struct query *query)
+{
+    struct script script;
+    reply_array(query->reply, query->count - 2);
+    for (uint32_t i = 2; i < query->count; i++)
+        reply_integer(query->reply, script_find(query, query->words[i], &script));
+}
+
+void redis_script_flush(struct query *query)
+{
+    if (query->count > 3 ||
+        (query->count == 3 && !query_is(query, 2, "SYNC") && !query_is(query, 2, "ASYNC"))) {
+        reply_error(query->reply, "ERR SCRIPT FLUSH only support SYNC|ASYNC option");
+        return;
+    }
+    if (scripts_if(query->world, query->id) != NULL)
+        cache_clear(query->world, query->id);
+    reply_status(query->reply, "OK");
+}

@@ -1,0 +1,97 @@
+/* Commands on one set, and from one to another (t_set.c of Redis 7.0). */
+#include "sim/redis/commands/members.h"
+
+static bool is_member(const struct query *query, const struct object *set, struct string word)
+{
+    return set != NULL && set_has(&query->world->region, set, word);
+}
+
+/* --- writing -----------------------------------------------------------------------------------
+ */
+
+void redis_sadd(struct query *query)
+{
+    struct object *set;
+    if (!query_object(query, 1, OBJECT_SET, &set))
+        return;
+    uint32_t i = 2, before = set == NULL ? 0 : object_count(set);
+    while (i < query->count && is_member(query, set, query->words[i]))
+        i++;
+    if (i == query->count) { /* all are there: nothing for the log */
+        reply_integer(query->reply, 0);
+        return;
+    }
+    query_edit(query, query->words[1], EDIT_SADD, query->words + 2, query->count - 2, 0);
+    if (set == NULL && !query_object(query, 1, OBJECT_SET, &set))
+        return;
+    uint32_t added = set == NULL ? 0 : object_count(set) - before;
+    query_changed(query, added);
+    reply_integer(query->reply, added);
+}
+
+void redis_srem(struct query *query)
+{
+    members_remove(query, OBJECT_SET, EDIT_SREM);
+}
+
+void redis_smove(struct query *query)
+{
+    struct string source = query->words[1], target = query->words[2], member = query->words[3];
+    struct object *from, *to;
+    if (!query_object(query, 1, OBJECT_SET, &from))
+        return;
+    if (from != NULL && !query_object(query, 2, OBJECT_SET, &to))
+        return;
+    bool there = is_member(query, from, member);
+    reply_integer(query->reply, there);
+    if (!there || from == to)
+        return;
+    bool arrives = !is_member(query, to, member);
+    uint16_t more = arrives ? ENTRY_MORE : 0;
+    if (object_count(from) == 1)
+        query_delete(query, source, more);
+    else
+        query_edit(query, source, EDIT_SREM, &member, 1, more);
+    if (arrives)
+        query_edit(query, target, EDIT_SADD, &member, 1, 0);
+    query_changed(query, arrives ? 2 : 1);
+}
+
+/* --- reading -----------------------------------------------------------------------------------
+ */
+
+void redis_scard(struct query *query)
+{
+    struct object *set;
+    if (query_object(query, 1, OBJECT_SET, &set))
+        reply_integer(query->reply, set == NULL ? 0 : object_count(set));
+}
+
+void redis_sismember(struct query *query)
+{
+    struct object *set;
+    if (query_object(query, 1, OBJECT_SET, &set))
+        reply_integer(query->reply, is_member(query, set, query->words[2]));
+}
+
+void redis_smismember(struct query *query)
+{
+    struct object *set;
+    if (!query_object(query, 1, OBJECT_SET, &set))
+        return;
+    reply_array(query->reply, query->count - 2);
+    for (uint32_t i = 2; i < query->count; i++)
+        reply_integer(query->reply, is_member(query, set, query->words[i]));
+}
+
+static const struct member_view members_view = {set_member, NULL};
+
+void redis_sscan(struct query *query)
+{
+    members_scan(query, OBJECT_SET, &members_view);
+}
+
+void redis_srandmember(struct query *query)
+{
+    members_draw(query, OBJECT_SET, &members_view, NULL);
+}

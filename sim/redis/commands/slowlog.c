@@ -1,0 +1,292 @@
+/*
+ * SLOWLOG and LATENCY: what was slow, and what held the main thread up (slowlog.c, latency.c of
+ * Redis 7.0).
+ */
+#include "sim/redis/commands/query.h"
+
+/* --- SLOWLOG -----------------------------------------------------------------------------------
+ */
+
+static void reply_slow(struct query *query, const struct slow *slow)
+{
+    struct world *world = query->world;
+    const char *at = arena_at(&world->region, slow->words), *end = at + slow->bytes;
+    struct string word;
+    char address[40] = "";
+    struct text text = TEXT(address);
+    if (slow->peer == 0 || component_at(world, slow->peer)->machine == 0)
+        text_add(&text, "127.0.0.1");
+    else
+        text_add_ip(&text, tcp_address(world, component_at(world, slow->peer)->machine));
+    text_printf(&text, ":%u", slow->port);
+    reply_array(query->reply, 6);
+    reply_integer(query->reply, slow->id);
+    reply_integer(query->reply, (int64_t)(slow->time_s + query_date_ms(query) / 1000));
+    reply_integer(query->reply, (int64_t)slow->us);
+    reply_array(query->reply, slow->count);
+    for (uint32_t i = 0; i < slow->count && string_next(&at, end, &word); i++)
+        reply_word(query->reply, word);
+    reply_words(query->reply, address);
+    string_next(&at, end, &word);
+    reply_word(query->reply, word);
+}
+
+void redis_slowlog_get(struct query *query)
+{
+    const struct vector *rows = &store_at(query->world, query->id)->tools.slowlog;
+    int64_t wanted = 10;
+    if (query->count > 3) {
+        reply_wrong_words(query);
+        return;
+    }
+    if (query->count == 3 && (!string_number(query->words[2], &wanted) || wanted < -1)) {
+        reply_error(query->reply, "ERR count should be greater than or equal to -1");
+        return;
+    }
+    uint32_t count = wanted < 0 || wanted > rows->count ? rows->count : (uint32_t)wanted;
+    reply_array(query->reply, count);
+    for (uint32_t i = 1; i <= count; i++)
+        reply_slow(query, vector_at(&query->world->region, rows, rows->count - i));
+}
+
+void redis_slowlog_len(struct query *query)
+{
+    reply_integer(query->reply, store_at(query->world, query->id)->tools.slowlog.count);
+}
+
+void redis_slowlog_reset(struct query *query)
+{
+    slowlog_trim(query->world, query->id, 0);
+    reply_status(query->reply, "OK");
+}
+
+void redis_slowlog_help(struct query *query)
+{
+    static const char *const help[] = {
+        "SLOWLOG <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
+        "GET [<count>]",
+        "    Return top <count> entries from the slowlog (default: 10, -1 mean all).",
+        "    Entries are made of:",
+        "    id, timestamp, time in microseconds, arguments array, client IP and port,",
+        "    client name",
+        "LEN",
+        "    Return the length of the slowlog.",
+        "RESET",
+        "    Reset the slowlog.",
+        "HELP",
+        "    Prints this help.",
+        NULL};
+    reply_help(query->reply, help);
+}
+
+/* --- LATENCY -----------------------------------------------------------------------------------
+ */
+
+enum advice {
+    ADVICE_SLOWLOG = 1,
+    ADVICE_OBJECTS = 2,
+    ADVICE_FSYNC_POLICY = 4,
+    ADVICE_DISK = 8,
+    ADVICE_CONTENTION = 16,
+    ADVICE_REWRITE = 32,
+    ADVICE_EVICTION = 64
+};
+
+static const struct {
+    const char *name;
+    unsigned advice;
+} events[] = {
+    [LATENCY_COMMAND] = {"command", ADVICE_SLOWLOG | ADVICE_OBJECTS},
+    [LATENCY_FORK] = {"fork", 0},
+    [LATENCY_AOF_WRITE] = {"aof-write", 0},
+    [LATENCY_AOF_WRITE_ALONE] = {"aof-write-alone", ADVICE_DISK},
+    [LATENCY_AOF_WRITE_CHILD] = {"aof-write-active-child", ADVICE_DISK | ADVICE_REWRITE},
+    [LATENCY_AOF_WRITE_FSYNC] = {"aof-write-pending-fsync", ADVICE_DISK | ADVICE_CONTENTION},
+    [LATENCY_AOF_FSYNC] = {"aof-fsync-always", ADVICE_FSYNC_POLICY},
+    [LATENCY_EXPIRE] = {"expire-cycle", ADVICE_OBJECTS},
+    [LATENCY_EVICTION] = {"eviction-cycle", ADVICE_OBJECTS | ADVICE_EVICTION}};
+
+static const struct latency *series_of(const struct query *query, unsigned event)
+{
+    return latency_of(query->world, query->id, (enum latency_event)event);
+}
+
+/* By the date at which an app came. */
+static int64_t sample_s(const struct query *query, const struct latency *series, unsigned i)
+{
+    return (int64_t)(series->samples[i].time_s + query_date_ms(query) / 1000);
+}
+
+void redis_latency_latest(struct query *query)
+{
+    uint32_t count = 0;
+    for (unsigned event = 0; event < LATENCY_EVENTS; event++)
+        count += series_of(query, event) != NULL;
+    reply_array(query->reply, count);
+    for (unsigned event = 0; event < LATENCY_EVENTS; event++) {
+        const struct latency *series = series_of(query, event);
+        if (series == NULL)
+            continue;
+        unsigned last = (series->next + LATENCY_SAMPLES - 1) % LATENCY_SAMPLES;
+        reply_array(query->reply, 4);
+        reply_words(query->reply, events[event].name);
+        reply_integer(query->reply, sample_s(query, series, last));
+        reply_integer(query->reply, series->samples[last].ms);
+        reply_integer(query->reply, series->most_ms);
+    }
+}
+
+static uint32_t samples_of(const struct latency *series)
+{
+    uint32_t count = 0;
+    for (unsigned i = 0; i < LATENCY_SAMPLES; i++)
+        count += series->samples[i].ms != 0;
+    return count;
+}
+
+void redis_latency_history(struct query *query)
+{
+    const struct latency *series = NULL;
+    for (unsigned event = 0; event < LATENCY_EVENTS; event++)
+        if (query_is(query, 2, events[event].name))
+            series = series_of(query, event);
+    reply_array(query->reply, series == NULL ? 0 : samples_of(series));
+    for (unsigned i = 0; series != NULL && i < LATENCY_SAMPLES; i++) {
+        unsigned at = (series->next + i) % LATENCY_SAMPLES;
+        if (series->samples[at].ms == 0)
+            continue;
+        reply_array(query->reply, 2);
+        reply_integer(query->reply, sample_s(query, series, at));
+        reply_integer(query->reply, series->samples[at].ms);
+    }
+}
+
+void redis_latency_reset(struct query *query)
+{
+    int64_t count = 0;
+    for (unsigned event = 0; event < LATENCY_EVENTS; event++) {
+        bool its = query->count == 2;
+        for (uint32_t i = 2; i < query->count; i++)
+            its = its || query_is(query, i, events[event].name);
+        if (!its || series_of(query, event) == NULL)
+            continue;
+        latency_forget(query->world, query->id, (enum latency_event)event);
+        count++;
+    }
+    reply_integer(query->reply, count);
+}
+
+/* --- LATENCY DOCTOR ----------------------------------------------------------------------------
+ */
+
+static void spikes_add(const struct world *world, const struct latency *series, struct text *answer)
+{
+    uint64_t count = samples_of(series), sum = 0, apart = 0, first_s = UINT64_MAX;
+    for (unsigned i = 0; i < LATENCY_SAMPLES; i++) {
+        sum += series->samples[i].ms;
+        if (series->samples[i].ms != 0 && series->samples[i].time_s < first_s)
+            first_s = series->samples[i].time_s;
+    }
+    uint64_t average = sum / count, period_s = clock_s(world) - first_s;
+    for (unsigned i = 0; i < LATENCY_SAMPLES; i++) {
+        uint64_t ms = series->samples[i].ms;
+        apart += ms == 0 ? 0 : ms > average ? ms - average : average - ms;
+    }
+    text_printf(answer, "%" PRIu64 " latency spikes (average %" PRIu64 "ms, ", count, average);
+    text_printf(answer, "mean deviation %" PRIu64 "ms, period ", apart / count);
+    text_add_fixed(answer, (int64_t)((period_s == 0 ? 1 : period_s) * 100 / count), 2);
+    text_printf(answer, " sec). Worst all time event %ums.\n", series->most_ms);
+}
+
+static void advice_add(const struct world *world, uint32_t id, unsigned advice, struct text *answer)
+{
+    static const struct {
+        unsigned advice;
+        const char *words;
+    } rows[] = {
+        {ADVICE_SLOWLOG,
+         "- Check your Slow Log to understand what are the commands you are running which are too "
+         "slow to execute. Please check https://redis.io/commands/slowlog for more information."},
+        {ADVICE_DISK,
+         "- SSD disks are able to reduce fsync latency, and total time needed for snapshotting and "
+         "AOF log rewriting (resulting in smaller memory usage). With extremely high write load "
+         "SSD "
+         "disks can be a good option. However Redis should perform reasonably with high load using "
+         "normal disks. Use this advice as a last resort."},
+        {ADVICE_CONTENTION, "- Try to lower the disk contention. This is often caused by other "
+                            "disk intensive processes "
+                            "running in the same computer (including other Redis instances)."},
+        {ADVICE_REWRITE,
+         "- Assuming from the point of view of data safety this is viable in your environment, you "
+         "could try to enable the 'no-appendfsync-on-rewrite' option, so that fsync will not be "
+         "performed while there is a child rewriting the AOF file or producing an RDB file (the "
+         "moment where there is high disk contention)."},
+        {ADVICE_FSYNC_POLICY, "- Your fsync policy is set to 'always'. It is very hard to get good "
+                              "performances with such "
+                              "a setup, if possible try to relax the fsync policy to 'onesec'."},
+        {ADVICE_OBJECTS, "- Deleting, expiring or evicting (because of maxmemory policy) large "
+                         "objects is a blocking "
+                         "operation. If you have very large objects that are often deleted, "
+                         "expired, or evicted, try "
+                         "to fragment those objects into multiple smaller objects."},
+        {ADVICE_EVICTION,
+         "- Sudden changes to the 'maxmemory' setting via 'CONFIG SET', or allocation of large "
+         "objects via sets or sorted sets intersections, STORE option of SORT, Redis Cluster large "
+         "keys migrations (RESTORE command), may create sudden memory pressure forcing the server "
+         "to "
+         "block trying to evict keys. "}};
+    uint64_t least_us = parameter_get(world, id, STORE_LATENCY_THRESHOLD) * 1000;
+    if ((advice & ADVICE_SLOWLOG) != 0 &&
+        parameter_get(world, id, STORE_SLOWLOG_SLOWER_THAN) > least_us)
+        text_printf(answer,
+                    "\n- Your current Slow Log configuration only logs events that are slower than "
+                    "your configured latency monitor threshold. Please use 'CONFIG SET "
+                    "slowlog-log-slower-than %" PRIu64 "'.",
+                    least_us);
+    for (unsigned i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        if ((advice & rows[i].advice) == 0)
+            continue;
+        text_printf(answer, "\n%s", rows[i].words);
+    }
+}
+
+void redis_latency_doctor(struct query *query)
+{
+    char words[4096];
+    struct text text = TEXT(words), *answer = &text;
+    unsigned count = 0, advice = 0;
+    text_clear(answer);
+    for (unsigned event = 0; event < LATENCY_EVENTS; event++) {
+        const struct latency *series = series_of(query, event);
+        if (series == NULL)
+            continue;
+        if (count++ == 0)
+            text_add(answer, "Dave, I have observed latency spikes in this Redis instance. You "
+                             "don't mind talking about it, do you Dave?\n\n");
+        text_printf(answer, "%u. %s: ", count, events[event].name);
+        spikes_add(query->world, series, answer);
+        advice |= events[event].advice;
+    }
+    if (count == 0 && parameter_get(query->world, query->id, STORE_LATENCY_THRESHOLD) == 0) {
+        text_add(
+            answer,
+            "I'm sorry, Dave, I can't do that. Latency monitoring is disabled in this Redis "
+            "instance. You may use \"CONFIG SET latency-monitor-threshold <milliseconds>.\" in "
+            "order to enable it. If we weren't in a deep space mission I'd suggest to take a "
+            "look at https://redis.io/topics/latency-monitor.");
+    } else if (count == 0) {
+        text_add(answer, "Dave, no latency spike was observed during the lifetime of this Redis "
+                         "instance, not in the slightest bit. I honestly think you ought to sit "
+                         "down calmly, take a stress pill, and think things over.");
+    } else if (advice == 0) {
+        text_add(answer,
+                 "\nWhile there are latency events logged, I'm not able to suggest any easy "
+                 "fix. Please use the Redis community to get some help, providing this "
+                 "report in your help request.");
+    } else {
+        text_add(answer, "\nI have a few advices for you:\n");
+        advice_add(query->world, query->id, advice, answer);
+    }
+    text_add_char(answer, '\n');
+    reply_verbatim(query->reply, (struct string){words, (uint32_t)text.used});
+}

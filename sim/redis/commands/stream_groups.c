@@ -1,0 +1,276 @@
+/* The groups of streams: XGROUP, XACK and XPENDING of Redis 7.0. */
+#include "sim/redis/commands/streams.h"
+
+/* --- the log ---------------------------------------------------------------------------------- */
+
+bool xlog_begin(struct query *query)
+{
+    bool opens = store_at(query->world, query->id)->asked.open == 0;
+    if (opens)
+        change_multi(query->world, query->id);
+    return opens;
+}
+
+void xlog_end(struct query *query, bool opened)
+{
+    if (opened)
+        change_exec(query->world, query->id);
+}
+
+void xlog(struct query *query, struct string key, const struct xcommand *command)
+{
+    struct string words[3 + XCOMMAND_WORDS] = {string_of("XGROUP")};
+    const char *name = edit_command(command->op), *part = strchr(name, '-');
+    uint32_t count = part != NULL;
+    words[count++] = string_of(part == NULL ? name : part + 1);
+    words[count++] = key;
+    memcpy(words + count, command->words, command->count * sizeof *words);
+    query_log_as(query, words,
+                 count + command->count - (command->op == EDIT_XGROUP_CREATECONSUMER));
+    query_edit(query, key, command->op, command->words, command->count, 0);
+    query->log_bytes = 0;
+}
+
+struct xconsumer *xconsumer_seen(struct query *query, struct string key, struct xgroup *group,
+                                 struct string name)
+{
+    const struct region *region = &query->world->region;
+    if (by_name_find(region, &group->consumers, name) == NULL) {
+        struct xcommand command = {.op = EDIT_XGROUP_CREATECONSUMER,
+                                   .count = 3,
+                                   .words = {named_word(region, &group->name), name}};
+        command.words[2] = xnumber_word((int64_t)query_clock_ms(query), command.room[0]);
+        xlog(query, key, &command);
+    }
+    struct xconsumer *consumer = by_name_find(region, &group->consumers, name);
+    if (consumer != NULL)
+        consumer->seen_ms = query_clock_ms(query);
+    return consumer;
+}
+
+struct xgroup *query_xgroup(struct query *query, struct object **object)
+{
+    if (!query_object(query, 1, OBJECT_STREAM, object))
+        return NULL;
+    struct xgroup *group = xgroup_find(&query->world->region, *object, query->words[2]);
+    if (group == NULL)
+        reply_error_of(query->reply, "NOGROUP No such key '{0}' or consumer group '{1}'",
+                       query->words[1], query->words[2]);
+    return group;
+}
+
+void reply_no_xgroup(struct query *query)
+{
+    reply_error_of(query->reply, "NOGROUP No such consumer group '{0}' for key name '{1}'",
+                   query->words[3], query->words[2]);
+}
+
+/* --- XGROUP ----------------------------------------------------------------------------------- */
+
+struct target {
+    struct object *object;
+    struct xgroup *group;
+    bool makes_key;
+    int64_t read;
+};
+
+static bool target_find(struct query *query, struct target *target, bool needs_group)
+{
+    *target = (struct target){.read = XREAD_UNKNOWN};
+    for (uint32_t i = 5; i < query->count; i++) {
+        if (query_is(query, 1, "CREATE") && query_is(query, i, "MKSTREAM")) {
+            target->makes_key = true;
+        } else if (i + 1 == query->count || !query_is(query, i, "ENTRIESREAD")) {
+            reply_wrong_words(query);
+            return false;
+        } else if (!query_number(query, ++i, &target->read)) {
+            return false;
+        } else if (target->read < XREAD_UNKNOWN) {
+            return query_refuse(query, "ERR value for ENTRIESREAD must be positive or -1");
+        }
+    }
+    if (!query_object(query, 2, OBJECT_STREAM, &target->object))
+        return false;
+    if (target->object == NULL && !target->makes_key)
+        return query_refuse(query, "ERR The XGROUP subcommand requires the key to exist. Note that "
+                                   "for CREATE you may want to use the MKSTREAM option to create "
+                                   "an empty stream automatically.");
+    target->group = xgroup_find(&query->world->region, target->object, query->words[3]);
+    if (target->group == NULL && needs_group)
+        reply_no_xgroup(query);
+    return target->group != NULL || !needs_group;
+}
+
+/* CREATE and SETID. */
+void redis_xgroup_set(struct query *query)
+{
+    bool creates = query_is(query, 1, "CREATE");
+    struct target target;
+    struct xcommand command;
+    struct xid last = XID_FIRST;
+    if (!target_find(query, &target, !creates))
+        return;
+    if (query->count > (creates ? 8u : 7u)) {
+        reply_wrong_words(query);
+        return;
+    }
+    if (query_is(query, 4, "$"))
+        last =
+            target.object == NULL ? last : xstream_of(&query->world->region, target.object)->last;
+    else if (!creates && (query_is(query, 4, "+") || query_is(query, 4, "-")))
+        last = query_is(query, 4, "+") ? XID_LAST : XID_FIRST;
+    else if (!query_xid(query, 4, &last))
+        return;
+    if (creates && target.group != NULL) {
+        reply_error(query->reply, "BUSYGROUP Consumer Group name already exists");
+        return;
+    }
+    xcommand_group(&command, creates ? EDIT_XGROUP_CREATE : EDIT_XGROUP_SETID, query->words[3],
+                   last, target.read);
+    if (target.makes_key)
+        command.words[command.count++] = string_of("MKSTREAM");
+    query_edit(query, query->words[2], command.op, command.words, command.count, 0);
+    reply_status(query->reply, "OK");
+}
+
+void redis_xgroup_destroy(struct query *query)
+{
+    struct target target;
+    if (!target_find(query, &target, false))
+        return;
+    if (target.group != NULL)
+        query_edit(query, query->words[2], EDIT_XGROUP_DESTROY, query->words + 3, 1, 0);
+    reply_integer(query->reply, target.group != NULL);
+}
+
+/* CREATECONSUMER and DELCONSUMER. */
+void redis_xgroup_consumer(struct query *query)
+{
+    struct target target;
+    if (!target_find(query, &target, true))
+        return;
+    const struct xconsumer *consumer =
+        by_name_find(&query->world->region, &target.group->consumers, query->words[4]);
+    if (query_is(query, 1, "CREATECONSUMER")) {
+        reply_integer(query->reply, consumer == NULL);
+        if (consumer == NULL)
+            xconsumer_seen(query, query->words[2], target.group, query->words[4]);
+        return;
+    }
+    reply_integer(query->reply, consumer == NULL ? 0 : consumer->pending.items.count);
+    if (consumer != NULL)
+        query_edit(query, query->words[2], EDIT_XGROUP_DELCONSUMER, query->words + 3, 2, 0);
+}
+
+/* --- XACK ------------------------------------------------------------------------------------- */
+
+void redis_xack(struct query *query)
+{
+    const struct region *region = &query->world->region;
+    struct object *object;
+    struct xid id;
+    bool hits = false;
+    if (!query_object(query, 1, OBJECT_STREAM, &object))
+        return;
+    const struct xgroup *group = xgroup_find(region, object, query->words[2]);
+    if (group != NULL && !query_xids(query, 3))
+        return;
+    for (uint32_t i = 3; group != NULL && i < query->count && !hits; i++)
+        hits = query_xid(query, i, &id) && by_id_find(region, &group->pending, id) != NULL;
+    uint32_t done = hits ? group->pending.items.count : 0;
+    if (hits) {
+        query_edit(query, query->words[1], EDIT_XACK, query->words + 2, query->count - 2, 0);
+        done -= group->pending.items.count;
+        query_changed(query, done);
+    }
+    reply_integer(query->reply, done);
+}
+
+/* --- XPENDING --------------------------------------------------------------------------------- */
+
+static void summary_reply(struct query *query, const struct xgroup *group)
+{
+    const struct region *region = &query->world->region;
+    const struct xid *first = by_id_from(region, &group->pending, XID_FIRST);
+    const struct xid *last = by_id_upto(region, &group->pending, XID_LAST);
+    reply_array(query->reply, 4);
+    reply_integer(query->reply, group->pending.items.count);
+    if (first == NULL) {
+        reply_nil(query->reply);
+        reply_nil(query->reply);
+        reply_nil_array(query->reply);
+        return;
+    }
+    reply_xid(query, *first);
+    reply_xid(query, *last);
+    uint32_t begun = reply_array_begin(query->reply), count = 0;
+    for (const struct xconsumer *one = by_name_next(region, &group->consumers, NULL); one != NULL;
+         one = by_name_next(region, &group->consumers, &one->name)) {
+        if (one->pending.items.count == 0)
+            continue;
+        reply_array(query->reply, 2);
+        reply_word(query->reply, named_word(region, &one->name));
+        reply_number_word(query->reply, one->pending.items.count);
+        count++;
+    }
+    reply_array_end(query->reply, begun, count);
+}
+
+struct span {
+    struct xid from, to;
+    int64_t most, idle_ms;
+    uint32_t consumer; /* the word that names it, if the command has so many */
+};
+
+static bool span_read(struct query *query, struct span *span)
+{
+    uint32_t i = query_is(query, 3, "IDLE") ? 5 : 3;
+    if (query->count < 6 || query->count > 9)
+        return query_refuse(query, syntax_error);
+    if (i == 5 && !query_number(query, 4, &span->idle_ms))
+        return false;
+    span->consumer = i + 3;
+    return (query->count >= i + 3 || query_refuse(query, syntax_error)) &&
+           query_number(query, i + 2, &span->most) && query_xbound(query, i, false, &span->from) &&
+           query_xbound(query, i + 1, true, &span->to);
+}
+
+static void span_reply(struct query *query, const struct xgroup *group, const struct span *span)
+{
+    const struct region *region = &query->world->region;
+    const struct by_id *index = &group->pending;
+    if (span->consumer < query->count) {
+        const struct xconsumer *consumer =
+            by_name_find(region, &group->consumers, query->words[span->consumer]);
+        index = consumer == NULL ? NULL : &consumer->pending;
+    }
+    uint32_t begun = reply_array_begin(query->reply), count = 0;
+    for (const struct xid *id = index == NULL ? NULL : by_id_from(region, index, span->from);
+         id != NULL && count < span->most && !xid_before(span->to, *id);
+         id = by_id_behind(region, index, *id)) {
+        const struct xpending *pending = by_id_find(region, &group->pending, *id);
+        query->cost_ns += REPLY_ELEMENT_NS;
+        if (query_idle_ms(query, pending->time_ms) < span->idle_ms)
+            continue;
+        reply_array(query->reply, 4);
+        reply_xid(query, *id);
+        reply_word(query->reply, named_word(region, arena_at(region, pending->consumer)));
+        reply_integer(query->reply, query_idle_ms(query, pending->time_ms));
+        reply_integer(query->reply, (int64_t)pending->deliveries);
+        count++;
+    }
+    reply_array_end(query->reply, begun, count);
+}
+
+void redis_xpending(struct query *query)
+{
+    struct span span = {0};
+    struct object *object;
+    if (query->count != 3 && !span_read(query, &span))
+        return;
+    const struct xgroup *group = query_xgroup(query, &object);
+    if (group != NULL && query->count == 3)
+        summary_reply(query, group);
+    else if (group != NULL)
+        span_reply(query, group, &span);
+}

@@ -1,0 +1,198 @@
+/* CLIENT TRACKING, CACHING, GETREDIR and TRACKINGINFO (networking.c of Redis 7.0). */
+#include <string.h>
+
+#include "sim/redis/commands/tracking.h"
+
+static const struct {
+    const char *name;
+    enum tracker_mode mode;
+} modes[] = {{"bcast", TRACK_BCAST},
+             {"optin", TRACK_OPTIN},
+             {"optout", TRACK_OPTOUT},
+             {"noloop", TRACK_NOLOOP},
+             {"broken_redirect", TRACK_BROKEN}};
+enum { MODES = sizeof modes / sizeof *modes, PREFIXES_MOST = 1024 };
+
+struct options {
+    uint32_t modes;
+    struct reader redirect;
+    uint32_t prefix_count;
+    uint32_t prefixes[PREFIXES_MOST]; /* places among the words */
+};
+
+static bool redirect_read(struct query *query, uint32_t i, struct reader *redirect)
+{
+    const struct vector *clients = &store_at(query->world, query->id)->clients;
+    int64_t number;
+    if (redirect->number != 0)
+        return query_refuse(query, "ERR A client can only redirect to a single other client");
+    if (!query_number(query, i, &number))
+        return false;
+    for (uint32_t n = 0; n < clients->count; n++) {
+        const struct store_client *client = vector_at(&query->world->region, clients, n);
+        if (client->number == number)
+            *redirect = (struct reader){client->connection, client->number};
+    }
+    return redirect->number != 0 ||
+           query_refuse(query, "ERR The client ID you want redirect to does not exist");
+}
+
+static bool options_read(struct query *query, struct options *options)
+{
+    for (uint32_t i = 3; i < query->count; i++) {
+        uint32_t m = 0;
+        while (m < MODES && !query_is(query, i, modes[m].name))
+            m++;
+        if (m < MODES && modes[m].mode != TRACK_BROKEN) {
+            options->modes |= modes[m].mode;
+        } else if (i + 1 < query->count && query_is(query, i, "REDIRECT")) {
+            if (!redirect_read(query, ++i, &options->redirect))
+                return false;
+        } else if (i + 1 == query->count || !query_is(query, i, "PREFIX")) {
+            return query_refuse(query, syntax_error);
+        } else if (options->prefix_count == PREFIXES_MOST) {
+            return query_refuse(query, "ERR the lab takes at most 1024 prefixes in one command");
+        } else {
+            options->prefixes[options->prefix_count++] = ++i;
+        }
+    }
+    return true;
+}
+
+#define BEFORE_DISABLING                                                                           \
+    " before disabling tracking for this client, and then re-enabling it with a different mode."
+
+static bool modes_fit(struct query *query, const struct options *options)
+{
+    const uint32_t both = TRACK_OPTIN | TRACK_OPTOUT, asked = options->modes;
+    const struct tracker *tracker = tracker_of(query->world, query->visitor);
+    uint32_t had = tracker == NULL ? asked : tracker->modes;
+    if ((asked & TRACK_BCAST) == 0 && options->prefix_count != 0)
+        return query_refuse(query, "ERR PREFIX option requires BCAST mode to be enabled");
+    if (((asked ^ had) & TRACK_BCAST) != 0)
+        return query_refuse(query, "ERR You can't switch BCAST mode on/off" BEFORE_DISABLING);
+    if ((asked & TRACK_BCAST) != 0 && (asked & both) != 0)
+        return query_refuse(query, "ERR OPTIN and OPTOUT are not compatible with BCAST");
+    if ((asked & both) == both)
+        return query_refuse(query, "ERR You can't specify both OPTIN mode and OPTOUT mode");
+    if (((asked | had) & both) == both)
+        return query_refuse(query, "ERR You can't switch OPTIN/OPTOUT mode" BEFORE_DISABLING);
+    return true;
+}
+
+#define NO_OVERLAP " prefix '{1}'. Prefixes for a single client must not overlap."
+
+static bool overlaps(struct query *query, struct string one, struct string other, const char *why)
+{
+    if (memcmp(one.at, other.at, one.bytes < other.bytes ? one.bytes : other.bytes) != 0)
+        return false;
+    reply_error_of(query->reply, why, one, other);
+    return true;
+}
+
+static bool prefixes_fit(struct query *query, const struct options *options)
+{
+    const struct region *region = &query->world->region;
+    const struct tracker *tracker = tracker_of(query->world, query->visitor);
+    for (uint32_t i = 0; i < options->prefix_count; i++) {
+        struct string prefix = query->words[options->prefixes[i]];
+        for (uint32_t n = 0; tracker != NULL && n < tracker->prefixes.rows.count; n++)
+            if (overlaps(query, prefix, dict_word(region, dict_at(region, &tracker->prefixes, n)),
+                         "ERR Prefix '{0}' overlaps with an existing" NO_OVERLAP))
+                return false;
+        for (uint32_t n = i + 1; n < options->prefix_count; n++)
+            if (overlaps(query, prefix, query->words[options->prefixes[n]],
+                         "ERR Prefix '{0}' overlaps with another provided" NO_OVERLAP))
+                return false;
+    }
+    return true;
+}
+
+static void tracking_begin(struct query *query, const struct options *options)
+{
+    struct tracker *tracker = tracker_need(query->world, query->id, query->visitor);
+    if (tracker == NULL)
+        return;
+    tracker->modes = options->modes;
+    tracker->redirect = options->redirect;
+    if ((options->modes & TRACK_BCAST) != 0 && options->prefix_count == 0)
+        tracker_prefix_add(query->world, query->id, query->visitor, string_of(""));
+    for (uint32_t i = 0; i < options->prefix_count; i++)
+        tracker_prefix_add(query->world, query->id, query->visitor,
+                           query->words[options->prefixes[i]]);
+}
+
+void redis_client_tracking(struct query *query)
+{
+    struct options options = {0};
+    if (!options_read(query, &options))
+        return;
+    if (query_is(query, 2, "OFF")) {
+        tracker_forget(query->world, query->id, query->visitor);
+    } else if (!query_is(query, 2, "ON")) {
+        reply_error(query->reply, syntax_error);
+        return;
+    } else if (!modes_fit(query, &options) || !prefixes_fit(query, &options)) {
+        return;
+    } else if (query->visitor->connection != 0) { /* the visit of `tell` ends with its answer */
+        tracking_begin(query, &options);
+    }
+    reply_status(query->reply, "OK");
+}
+
+void redis_client_caching(struct query *query)
+{
+    const struct tracker *tracker = tracker_of(query->world, query->visitor);
+    bool yes = query_is(query, 2, "YES");
+    if (tracker == NULL) {
+        reply_error(query->reply, "ERR CLIENT CACHING can be called only when the client is in "
+                                  "tracking mode with OPTIN or OPTOUT mode enabled");
+    } else if (!yes && !query_is(query, 2, "NO")) {
+        reply_error(query->reply, syntax_error);
+    } else if ((tracker->modes & (yes ? TRACK_OPTIN : TRACK_OPTOUT)) == 0) {
+        reply_error_of(query->reply,
+                       "ERR CLIENT CACHING {0} is only valid when tracking is enabled in {1} mode.",
+                       string_of(yes ? "YES" : "NO"), string_of(yes ? "OPTIN" : "OPTOUT"));
+    } else {
+        query->visitor->caching = 1;
+        reply_status(query->reply, "OK");
+    }
+}
+
+void redis_client_getredir(struct query *query)
+{
+    const struct tracker *tracker = tracker_of(query->world, query->visitor);
+    reply_integer(query->reply, tracker == NULL ? -1 : (int64_t)tracker->redirect.number);
+}
+
+static void flags_add(struct query *query, const struct tracker *tracker)
+{
+    const char *flags[2 * MODES + 1] = {tracker == NULL ? "off" : "on"};
+    uint32_t count = 1;
+    for (uint32_t m = 0; tracker != NULL && m < MODES; m++) {
+        if ((tracker->modes & modes[m].mode) == 0)
+            continue;
+        flags[count++] = modes[m].name;
+        if (query->visitor->caching != 0 && (modes[m].mode & (TRACK_OPTIN | TRACK_OPTOUT)) != 0)
+            flags[count++] = modes[m].mode == TRACK_OPTIN ? "caching-yes" : "caching-no";
+    }
+    reply_set(query->reply, count);
+    for (uint32_t i = 0; i < count; i++)
+        reply_words(query->reply, flags[i]);
+}
+
+void redis_client_trackinginfo(struct query *query)
+{
+    const struct region *region = &query->world->region;
+    const struct tracker *tracker = tracker_of(query->world, query->visitor);
+    uint32_t prefixes = tracker == NULL ? 0 : tracker->prefixes.rows.count;
+    reply_map(query->reply, 3);
+    reply_words(query->reply, "flags");
+    flags_add(query, tracker);
+    reply_words(query->reply, "redirect");
+    redis_client_getredir(query);
+    reply_words(query->reply, "prefixes");
+    reply_array(query->reply, prefixes);
+    for (uint32_t i = 0; i < prefixes; i++)
+        reply_word(query->reply, dict_word(region, dict_at(region, &tracker->prefixes, i)));
+}

@@ -1,0 +1,22 @@
+/* Notes the commands of apps that only a real Redis has.  See unsupported.h. */
+#include "sim/redis/commands/unsupported.h"
+
+#include <string.h>
+
+#include "sim/net/external_ports.h"
+#include "sim/redis/real_names.h"
+
+void missing_note(struct world *world, uint32_t id, const struct string *words, uint32_t count)
+{
+    char name[48] = "";
+    struct text text = TEXT(name);
+    for (uint32_t i = 0; i < count; i++) {
+        text_add(&text, i > 0 ? "|" : "");
+        text_add_bytes(&text, words[i].at, words[i].bytes);
+    }
+    if (text.cut || strlen(name) != text.used || !redis_has_command(name))
+        return;
+    for (char *c = name; *c != '\0'; c++)
+        *c = (char)(*c == '|' ? ' ' : *c >= 'a' && *c <= 'z' ? *c - 'a' + 'A' : *c);
+    served_miss(world, id, name);
+}

@@ -1,0 +1,200 @@
+/* What became of the key that a write wrote, for who shows an app's keys. */
+#include "sim/redis/lost_writes.h"
+
+#include "sim/redis/journal/dropped.h"
+#include "sim/redis/store_state.h"
+
+static bool writes_value(const struct journal_entry *entry)
+{
+    return entry->op == OP_SET || entry->op == OP_INCR || entry->op == OP_EDIT;
+}
+
+/* An entry of the key that the files would bring back, and that is no deletion. */
+static bool older_kept(const struct world *world, uint32_t position, uint64_t restored)
+{
+    for (uint32_t p = journal_entry(world, position)->previous; p != 0;) {
+        const struct journal_entry *entry = journal_entry(world, p);
+        if (p <= restored)
+            return writes_value(entry);
+        p = entry->previous;
+    }
+    return false;
+}
+
+static bool is_there(const struct world *world, uint32_t id, uint32_t key)
+{
+    const struct keyspace *keys = &store_at(world, id)->keys;
+    const struct key_row *row = key_row(world, keys, key);
+    uint64_t expire_ms = row == NULL ? 0 : key_expire_ms(world, keys, row);
+    return row != NULL && row->holds != 0 && (expire_ms == 0 || expire_ms > world->now_ns / MS_NS);
+}
+
+/* PFCOUNT only keeps its count in the value: the write before it is still the key's last. */
+static uint32_t before_counts(const struct world *world, uint32_t position)
+{
+    const struct journal_entry *entry;
+    while (position != 0 && (entry = journal_entry(world, position))->op == OP_EDIT &&
+           edit_unpack(journal_text(world, position), entry->value_bytes).op == EDIT_PFCOUNT)
+        position = entry->previous;
+    return position;
+}
+
+/* After the write only a time to live ended, which an app had set. */
+static bool expires_behind(const struct world *world, uint32_t tip, uint32_t position)
+{
+    const struct journal_entry *last = journal_entry(world, tip);
+    return last->op == OP_EXPIRED && entry_is_asked(last) &&
+           before_counts(world, last->previous) == position;
+}
+
+/* SET with a time to live that is over by then. */
+static bool is_over(const struct world *world, uint32_t position, uint64_t time_ns)
+{
+    return (journal_entry(world, position)->flags & ENTRY_PXAT) != 0 &&
+           entry_expire_ms(journal_entry(world, position + 1)) <= time_ns / MS_NS;
+}
+
+bool store_key_of(const struct world *world, uint64_t write, struct store_kept *kept,
+                  struct store_key *key)
+{
+    struct ledger_life life;
+    if (!ledger_of(world, write, &life) || life.service == 0 || life.position == 0 ||
+        component_at(world, life.service)->kind != KIND_STORE)
+        return false;
+    const struct journal_entry *entry = journal_entry(world, life.position);
+    uint32_t id = life.service, position = (uint32_t)life.position;
+    uint32_t tip = before_counts(world, key_tip(world, id, entry->key));
+    if (tip != position && !expires_behind(world, tip, position))
+        return false;
+    /* Of a lost write an older value ran out, which had come back. */
+    bool expired = tip != position && (life.lost == 0 || !journal_holds(world, id, tip));
+    if (kept->store != id)
+        *kept = (struct store_kept){id, store_restores(world, id, true)};
+    *key = (struct store_key){.store = id,
+                              .key = entry->key,
+                              .deleted = expired || entry->op == OP_DEL ||
+                                         is_over(world, position, world->now_ns),
+                              .lost = expired ? !journal_holds(world, id, tip) : life.lost != 0,
+                              .there = is_there(world, id, entry->key),
+                              .on_disk = expired || position <= kept->position,
+                              .older_on_disk = older_kept(world, position, kept->position)};
+    return !key->deleted || (key->lost ? key->there : !key->on_disk && key->older_on_disk);
+}
+
+/* Its process held it after the fault; one that does not run would read it from its files. */
+static bool is_kept(const struct world *world, uint32_t id, uint32_t position, uint64_t fault_ns)
+{
+    const struct component *store = component_at(world, id);
+    bool power = component_at(world, store->machine)->up == 0;
+    return journal_holds(world, id, position) && !journal_flushed(world, id, position, fault_ns) &&
+           (store->up != 0 || position <= store_restores(world, id, power));
+}
+
+/* The entry that deleted the key between the write and the fault; 0: none did. */
+static uint32_t deletion_behind(const struct world *world, uint32_t id, uint32_t position,
+                                uint64_t fault_ns)
+{
+    uint32_t found = 0, key = journal_entry(world, position)->key;
+    for (uint32_t p = key_tip(world, id, key); p > position;) {
+        const struct journal_entry *entry = journal_entry(world, p);
+        bool deletes = entry->op == OP_DEL || entry->op == OP_EXPIRED || entry->op == OP_EVICT;
+        if (found == 0 && deletes && entry->value_bytes <= fault_ns / MS_NS)
+            found = p;
+        p = entry->previous;
+    }
+    return found;
+}
+
+bool store_key_found(const struct world *world, uint64_t write, uint64_t fault_ns,
+                     struct store_key *key)
+{
+    struct ledger_life life;
+    if (!ledger_of(world, write, &life) || life.service == 0 || life.position == 0 ||
+        component_at(world, life.service)->kind != KIND_STORE)
+        return false;
+    uint32_t id = life.service, position = (uint32_t)life.position;
+    uint32_t deletion = deletion_behind(world, id, position, fault_ns);
+    uint32_t kept = deletion != 0 ? deletion : position;
+    const struct journal_entry *entry = journal_entry(world, position);
+    if (deletion != 0 && !entry_is_asked(journal_entry(world, deletion)))
+        return false; /* somebody else did it, or it was evicted */
+    while (kept != 0 && !is_kept(world, id, kept, fault_ns))
+        kept = journal_entry(world, kept)->previous;
+    *key = (struct store_key){.store = id,
+                              .key = entry->key,
+                              .deleted = deletion != 0 || entry->op == OP_DEL ||
+                                         is_over(world, position, fault_ns),
+                              .there = kept != 0 && writes_value(journal_entry(world, kept)) &&
+                                       !is_over(world, kept, fault_ns)};
+    key->lost = key->deleted ? key->there : kept != position;
+    return !key->deleted || key->there;
+}
+
+bool store_write_taken(const struct world *world, struct ledger_life *life)
+{
+    if (life->service == 0 || component_at(world, life->service)->kind != KIND_STORE)
+        return false;
+    if (journal_holds(world, life->service, life->position))
+        return life->lost != 0;
+    if (life->state == WRITE_UNKNOWN && life->lost != 0)
+        return true;
+    life->lost_at_ns = journal_dropped_ns(world, life->service, (uint32_t)life->position);
+    if (life->lost_at_ns != 0 || life->store == 0 || life->store == life->service)
+        return life->lost_at_ns != 0;
+    /* A new master never had it. */
+    life->lost_at_ns = journal_dropped_ns(world, life->store, (uint32_t)life->position);
+    if (life->lost_at_ns == 0)
+        life->lost_at_ns = component_at(world, life->store)->up != 0
+                               ? world->now_ns
+                               : store_at(world, life->store)->down_ns;
+    return true;
+}
+
+void store_key_name(struct text *text, const struct world *world, uint32_t key)
+{
+    char numbered[KEY_NAME_BYTES];
+    struct string name = key_name(world, key, numbered);
+    text_add_bytes(text, name.at, name.bytes);
+    if (key_database(world, key) == 0)
+        return;
+    text_add(text, " (db ");
+    text_add_u64(text, key_database(world, key));
+    text_add_char(text, ')');
+}
+
+/* A string as it is; of others how many elements they have. */
+void store_key_value(struct text *text, struct world *world, uint32_t store, uint32_t key)
+{
+    const struct keyspace *keys = &store_at(world, store)->keys;
+    const struct key_row *row = key_row(world, keys, key);
+    enum object_type type = key_type(world, keys, row);
+    if (type == OBJECT_NONE)
+        return;
+    if (type == OBJECT_STRING) {
+        struct string value = key_string(world, keys, row);
+        text_add_bytes(text, value.at, value.bytes);
+        return;
+    }
+    text_add(text, object_kinds[type]->name);
+    text_add_char(text, ' ');
+    text_add_u64(text, object_count(key_object(world, keys, row)));
+}
+
+void store_write_value(struct text *text, const struct world *world, uint64_t write)
+{
+    uint32_t position = ledger_place(world, write);
+    const struct journal_entry *entry = journal_entry(world, position);
+    if (entry == NULL || (entry->op != OP_EDIT && (entry->flags & ENTRY_TEXT) == 0))
+        return;
+    const struct string kept = {journal_text(world, position), entry->value_bytes};
+    if (entry->op == OP_SET) {
+        text_add_bytes(text, kept.at, kept.bytes);
+        return;
+    }
+    const struct edit edit = edit_unpack(kept.at, kept.bytes);
+    const char *at = edit.words;
+    for (struct string word; string_next(&at, edit.end, &word) && !text->cut;) {
+        text_add_bytes(text, word.at, word.bytes);
+        text_add(text, at < edit.end ? " " : "");
+    }
+}

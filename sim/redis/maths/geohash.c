@@ -1,0 +1,227 @@
+/* Geohashes and distances.  The order of the operations is Redis's: it decides the last digit. */
+#include "sim/redis/maths/elementary.h"
+#include "sim/redis/maths/geohash.h"
+
+#define LONGITUDE_MOST 180.0
+#define LATITUDE_MOST  85.05112878
+#define STEPS          26u /* bits of each */
+#define RADIAN         (3.14159265358979323846 / 180)
+#define EARTH_METERS   6372797.560856 /* its radius */
+#define MERCATOR_MOST  20037726.37
+
+static const double unit_meters[GLOBE_UNITS] = {1, 1000, 0.3048, 1609.34};
+
+static double magnitude(double x)
+{
+    return x < 0 ? -x : x;
+}
+
+/* --- cells: each step halves the longitudes and the latitudes --------------------------------- */
+
+struct cell {
+    uint32_t x, y, steps;
+};
+
+static uint32_t slice_of(uint64_t degrees, double most, uint32_t steps)
+{
+    return (uint32_t)((double_of_bits(degrees) + most) / (2 * most) * (1u << steps));
+}
+
+static double slice_begin(uint32_t slice, double most, uint32_t steps)
+{
+    return -most + (double)slice / (1u << steps) * (2 * most);
+}
+
+static uint64_t slice_middle(uint32_t slice, double most)
+{
+    double middle = (slice_begin(slice, most, STEPS) + slice_begin(slice + 1, most, STEPS)) / 2;
+    return bits_of_double(middle > most ? most : middle);
+}
+
+static struct cell cell_of(struct globe_point point, double latitude_most, uint32_t steps)
+{
+    return (struct cell){slice_of(point.longitude, LONGITUDE_MOST, steps),
+                         slice_of(point.latitude, latitude_most, steps), steps};
+}
+
+/* The bits of both in turns. */
+static int64_t cell_hash(struct cell cell)
+{
+    int64_t hash = 0;
+    for (uint32_t bit = STEPS + 1; bit-- > 0;)
+        hash = hash << 2 | (cell.x >> bit & 1) << 1 | (cell.y >> bit & 1);
+    return hash;
+}
+
+static struct cell cell_moved(struct cell cell, int east, int north)
+{
+    uint32_t mask = (1u << cell.steps) - 1;
+    cell.x = east == 0 ? cell.x : (cell.x + (uint32_t)east) & mask;
+    cell.y = north == 0 ? cell.y : (cell.y + (uint32_t)north) & mask;
+    return cell;
+}
+
+bool globe_has(struct globe_point point)
+{
+    return magnitude(double_of_bits(point.longitude)) <= LONGITUDE_MOST &&
+           magnitude(double_of_bits(point.latitude)) <= LATITUDE_MOST;
+}
+
+int64_t globe_hash(struct globe_point point)
+{
+    return cell_hash(cell_of(point, LATITUDE_MOST, STEPS));
+}
+
+/* ZADD may have given any score: those that are no hash are converted as x86-64 does it. */
+int64_t globe_whole(uint64_t score)
+{
+    double number = double_of_bits(score);
+    if (number >= 0x1p63)
+        return number >= 0x1p64 ? 0 : (int64_t)(uint64_t)number;
+    return number < -0x1p63 ? INT64_MIN : (int64_t)number;
+}
+
+struct globe_point globe_point_of(uint64_t score)
+{
+    uint64_t hash = (uint64_t)globe_whole(score);
+    uint32_t x = 0, y = 0;
+    for (uint32_t bit = 0; bit < 32; bit++, hash >>= 2) {
+        x |= (uint32_t)(hash >> 1 & 1) << bit;
+        y |= (uint32_t)(hash & 1) << bit;
+    }
+    return (struct globe_point){slice_middle(x, LONGITUDE_MOST), slice_middle(y, LATITUDE_MOST)};
+}
+
+void globe_letters(struct globe_point point, char letters[GLOBE_LETTERS])
+{
+    int64_t hash = cell_hash(cell_of(point, 90, STEPS));
+    for (uint32_t i = 0; i + 1 < GLOBE_LETTERS; i++)
+        letters[i] = "0123456789bcdefghjkmnpqrstuvwxyz"[hash >> (2 * STEPS - 5 - 5 * i) & 31];
+    letters[GLOBE_LETTERS - 1] = '0';
+}
+
+/* --- distances -------------------------------------------------------------------------------- */
+
+static double radians(uint64_t degrees)
+{
+    return double_of_bits(degrees) * RADIAN;
+}
+
+static double meters_north(struct globe_point one, struct globe_point other)
+{
+    return EARTH_METERS * magnitude(radians(other.latitude) - radians(one.latitude));
+}
+
+/* The haversine formula. */
+static double meters_between(struct globe_point one, struct globe_point other)
+{
+    double from = radians(one.latitude), to = radians(other.latitude);
+    double east = sine((radians(other.longitude) - radians(one.longitude)) / 2);
+    if (east == 0)
+        return meters_north(one, other);
+    double north = sine((to - from) / 2);
+    return 2 * EARTH_METERS *
+           arc_sine(square_root(north * north + cosine(from) * cosine(to) * east * east));
+}
+
+uint64_t globe_meters(struct globe_point one, struct globe_point other)
+{
+    return bits_of_double(meters_between(one, other));
+}
+
+uint64_t globe_in_unit(uint64_t meters, enum globe_unit unit)
+{
+    return bits_of_double(double_of_bits(meters) / unit_meters[unit]);
+}
+
+/* From 2^52 on a double has no fraction, so the sum rounds it away. */
+uint64_t globe_ten_thousandths(uint64_t distance)
+{
+    return (uint64_t)(double_of_bits(distance) * 10000 + 0x1p52) - (1ull << 52);
+}
+
+bool globe_within(const struct globe_shape *shape, struct globe_point point, uint64_t *meters)
+{
+    double width = double_of_bits(shape->width) * unit_meters[shape->unit];
+    double height = double_of_bits(shape->height) * unit_meters[shape->unit];
+    const struct globe_point abreast = {shape->middle.longitude, point.latitude};
+    if (shape->is_box && (meters_north(point, shape->middle) > height / 2 ||
+                          meters_between(point, abreast) > width / 2))
+        return false;
+    *meters = globe_meters(shape->middle, point);
+    return shape->is_box || double_of_bits(*meters) <= width;
+}
+
+/* --- the cells of a search -------------------------------------------------------------------- */
+
+struct bounds {
+    double west, east, south, north;
+};
+
+/* From the middle to an edge, in the shape's unit. */
+static double reach(const struct globe_shape *shape, uint64_t size)
+{
+    return double_of_bits(size) / (shape->is_box ? 2 : 1);
+}
+
+/* Cells about as large as the shape; towards the poles they are narrow, so larger ones. */
+static uint32_t steps_for(const struct globe_shape *shape)
+{
+    double x = reach(shape, shape->width), y = reach(shape, shape->height);
+    double meters = (shape->is_box ? square_root(x * x + y * y) : x) * unit_meters[shape->unit];
+    double latitude = magnitude(double_of_bits(shape->middle.latitude));
+    int steps = -1 - (latitude > 66) - (latitude > 80);
+    for (; meters < MERCATOR_MOST && steps < (int)STEPS; steps++)
+        meters *= 2;
+    return steps < 1 ? 1 : (uint32_t)steps;
+}
+
+/* A shape spans the most longitudes at the edge that is nearer to a pole. */
+static struct bounds shape_bounds(const struct globe_shape *shape)
+{
+    double x = double_of_bits(shape->middle.longitude), y = double_of_bits(shape->middle.latitude);
+    double unit = unit_meters[shape->unit];
+    double up = unit * reach(shape, shape->height) / EARTH_METERS / RADIAN;
+    double aside = unit * reach(shape, shape->width) / EARTH_METERS /
+                   cosine((y < 0 ? y - up : y + up) * RADIAN) / RADIAN;
+    return (struct bounds){x - aside, x + aside, y - up, y + up};
+}
+
+/* From the first of two cells to the second. */
+static struct bounds cells_bounds(struct cell low, struct cell high)
+{
+    return (struct bounds){slice_begin(low.x, LONGITUDE_MOST, low.steps),
+                           slice_begin(high.x + 1, LONGITUDE_MOST, low.steps),
+                           slice_begin(low.y, LATITUDE_MOST, low.steps),
+                           slice_begin(high.y + 1, LATITUDE_MOST, low.steps)};
+}
+
+uint32_t globe_cover(const struct globe_shape *shape, struct globe_range ranges[GLOBE_CELLS])
+{
+    /* East and north.  An answer that is not sorted has its members in this order. */
+    static const int moves[GLOBE_CELLS][2] = {{0, 0}, {0, 1},  {0, -1}, {1, 0},  {-1, 0},
+                                              {1, 1}, {-1, 1}, {1, -1}, {-1, -1}};
+    struct cell cell = cell_of(shape->middle, LATITUDE_MOST, steps_for(shape));
+    struct bounds wanted = {0};
+    if (cell.steps > 1) {
+        struct bounds nine = cells_bounds(cell_moved(cell, -1, -1), cell_moved(cell, 1, 1));
+        wanted = shape_bounds(shape);
+        if (nine.north < wanted.north || nine.south > wanted.south || nine.east < wanted.east ||
+            nine.west > wanted.west)
+            cell = cell_of(shape->middle, LATITUDE_MOST, cell.steps - 1);
+    }
+    struct bounds own = cells_bounds(cell, cell);
+    uint32_t count = 0, spare = 2 * (STEPS - cell.steps);
+    for (uint32_t i = 0; i < GLOBE_CELLS; i++) {
+        int east = moves[i][0], north = moves[i][1];
+        bool needless =
+            (north < 0 && own.south < wanted.south) || (north > 0 && own.north > wanted.north) ||
+            (east < 0 && own.west < wanted.west) || (east > 0 && own.east > wanted.east);
+        int64_t hash = cell_hash(cell_moved(cell, east, north));
+        /* Around the earth two neighbours can be the same cell. */
+        if ((needless && cell.steps > 1) || (count > 1 && ranges[count - 1].low == hash << spare))
+            continue;
+        ranges[count++] = (struct globe_range){hash << spare, (hash + 1) << spare};
+    }
+    return count;
+}

@@ -1,0 +1,156 @@
+/* Follows clients, balancers and `call` steps to find the routes that a process runs. */
+#include "sim/route/process_routes.h"
+
+#include <string.h>
+
+#include "sim/outbound/target.h"
+#include "sim/route/mix.h"
+#include "sim/route/route.h"
+#include "sim/sql/table.h"
+
+struct search {
+    const struct world *world;
+    uint32_t id, count;
+    struct {
+        uint32_t route;
+        bool used, served;
+    } at[ROUTES_MAX];
+};
+
+static const struct route_definition *definition_of(const struct world *world, uint32_t route)
+{
+    return route_definition_at(world, route_of(world, route)->definition);
+}
+
+static bool forwards_to(const struct world *world, uint32_t from, uint32_t id, uint32_t hops)
+{
+    struct dependencies on;
+    unsigned kind = component_at(world, from)->kind;
+    if (from == id || hops == 0 || (kind != KIND_BALANCER && kind != KIND_CLIENT))
+        return from == id;
+    dependencies_of(world, from, &on);
+    for (uint32_t i = 0; i < on.count; i++)
+        if (forwards_to(world, on.at[i].part, id, hops - 1))
+            return true;
+    return false;
+}
+
+/* Marks a route that is run at `at`, or behind it, and follows its calls once. */
+static void route_mark(struct search *search, uint32_t route, uint32_t at)
+{
+    const struct world *world = search->world;
+    uint32_t index = 0;
+    while (index < search->count && search->at[index].route != route)
+        index++;
+    if (index == search->count)
+        return;
+    search->at[index].served |= forwards_to(world, at, search->id, BALANCER_HOPS_MAX);
+    if (search->at[index].used)
+        return;
+    search->at[index].used = true;
+    const struct route_definition *definition = definition_of(world, route);
+    for (uint32_t i = 0; i < 2 * definition->line_count; i++)
+        if (definition_step(definition, i)->route != 0)
+            route_mark(search, definition_step(definition, i)->route,
+                       route_step_target(world, definition_step(definition, i)));
+}
+
+uint32_t routes_served(const struct world *world, uint32_t id, uint32_t routes[ROUTES_MAX])
+{
+    static const uint16_t kinds[] = {KIND_CLIENT, KIND_SERVER, KIND_WORKER};
+    struct search search = {.world = world, .id = id};
+    uint32_t count = 0;
+    for (uint32_t route = 0;
+         search.count < ROUTES_MAX && (route = component_next(world, route, KIND_ROUTE)) != 0;)
+        if (route_of(world, route)->definition != 0)
+            search.at[search.count++].route = route;
+    for (size_t k = 0; search.count != 0 && k < sizeof kinds / sizeof kinds[0]; k++) {
+        int scheduled = parameter_find(catalog[kinds[k]], "scheduled");
+        int history = parameter_find(catalog[kinds[k]], "history_route");
+        for (uint32_t at = 0; (at = component_next(world, at, kinds[k])) != 0;) {
+            struct route_mix mix = route_mix_of(world, at);
+            for (uint32_t i = 0; i < mix.count; i++)
+                route_mark(&search, mix.routes[i], at);
+            if (scheduled >= 0)
+                route_mark(&search,
+                           component_find(world, parameter_text(world, at, (unsigned)scheduled)),
+                           at);
+            if (history >= 0)
+                route_mark(&search,
+                           component_find(world, parameter_text(world, at, (unsigned)history)), at);
+        }
+    }
+    for (uint32_t i = 0; i < search.count; i++)
+        if (search.at[i].served)
+            routes[count++] = search.at[i].route;
+    return count;
+}
+
+static void target_add(const struct world *world, struct route_targets *targets,
+                       const struct route_step *step, bool optional)
+{
+    const char *names = name_text(world, step->targets);
+    uint32_t i = 0;
+    if (step_is_sql(step) && route_step_target(world, step) != 0)
+        names = table_target(world, route_step_target(world, step));
+    if (names[0] == 0 || step->type == STEP_UNLOCK)
+        return;
+    targets->writes |= step_has_trait(step->type, TRAIT_WRITES);
+    while (i < targets->count && strcmp(targets->at[i].names, names) != 0)
+        i++;
+    if (i < targets->count)
+        targets->at[i].optional &= optional;
+    else if (i < ROUTE_TARGETS_MAX)
+        targets->at[targets->count++] = (struct route_target){names, optional};
+}
+
+void route_targets_of(const struct world *world, uint32_t id, struct route_targets *targets)
+{
+    uint32_t routes[ROUTES_MAX];
+    targets->count = 0;
+    targets->writes = false;
+    if (component_next(world, 0, KIND_ROUTE) == 0)
+        return;
+    for (uint32_t r = 0, count = routes_served(world, id, routes); r < count; r++) {
+        const struct route_definition *definition = definition_of(world, routes[r]);
+        for (uint32_t i = 0; i < 2 * definition->line_count; i++) {
+            const struct route_line *line = &definition->lines[i / 2];
+            target_add(world, targets, definition_step(definition, i),
+                       i % 2 == 0 && line->catches == NAME_ERROR &&
+                           line->handler.type != STEP_THROW);
+        }
+    }
+}
+
+uint32_t routes_lead_to(const struct world *world, uint32_t id, uint32_t *i)
+{
+    struct route_targets targets;
+    route_targets_of(world, id, &targets);
+    for (const struct route_target *t = targets.at; t < targets.at + targets.count; t++) {
+        const struct call_target *known = call_target_find(world, id, t->names);
+        for (uint32_t k = 0, to; (to = call_names_lead_to(world, t->names, known, k)) != 0; k++)
+            if ((*i)-- == 0)
+                return to;
+    }
+    return 0;
+}
+
+void routes_depend(const struct world *world, uint32_t id, struct dependencies *on)
+{
+    struct route_targets targets;
+    route_targets_of(world, id, &targets);
+    for (const struct route_target *t = targets.at; t < targets.at + targets.count; t++)
+        call_names_depend(world, t->names, call_target_find(world, id, t->names), t->optional, on);
+}
+
+bool route_parameter_check(const struct world *world, const uint64_t *values, uint16_t parameter,
+                           struct error *error)
+{
+    const char *name = string_at(world, (ref)values[parameter]);
+    uint32_t route = component_find(world, name);
+    if (name[0] == 0 || (route != 0 && component_at(world, route)->kind == KIND_ROUTE))
+        return true;
+    if (route == 0)
+        return error_set(error, ERROR_NOTHING_NAMED, parameter, name);
+    return error_set(error, ERROR_BAD_VALUE, parameter, name, "route", "route=issue");
+}

@@ -1,0 +1,33 @@
+/* The routes that a server or worker runs, and the components that their steps lead to. */
+#ifndef SIM_ROUTE_PROCESS_ROUTES_H
+#define SIM_ROUTE_PROCESS_ROUTES_H
+
+#include "sim/engine/depend.h"
+#include "sim/route/definition.h"
+
+/* Lists, in the order of their definition, the process's `route=` and `scheduled=`, and the routes
+ * that clients and `call` steps request from it, also through balancers.  Returns their number. */
+uint32_t routes_served(const struct world *world, uint32_t id, uint32_t routes[ROUTES_MAX]);
+
+#define ROUTE_TARGETS_MAX 64u
+
+/* Where the steps of those routes go.  Each target appears once. */
+struct route_targets {
+    uint32_t count;
+    bool writes; /* A step changes data in a database, a store or a queue. */
+    struct route_target {
+        const char *names;
+        bool optional; /* Every step that uses it catches all errors. */
+    } at[ROUTE_TARGETS_MAX];
+};
+void route_targets_of(const struct world *world, uint32_t id, struct route_targets *targets);
+
+/* For the kind's `leads_to`.  Returns component *i, or 0 after subtracting their number from it. */
+uint32_t routes_lead_to(const struct world *world, uint32_t id, uint32_t *i);
+void routes_depend(const struct world *world, uint32_t id, struct dependencies *on);
+
+/* For the kind's `check`: the parameter's new value must be empty or name a route. */
+bool route_parameter_check(const struct world *world, const uint64_t *values, uint16_t parameter,
+                           struct error *error);
+
+#endif

@@ -1,0 +1,383 @@
+/* The walls of all kinds, and the table of `report walls`.  A server keeps more about its own:
+ * sim/server/walls.c. */
+#include "sim/saturation.h"
+
+#include <string.h>
+
+#include "sim/balancer/balancer.h"
+#include "sim/engine/text_table.h"
+#include "sim/machine/cpu_use.h"
+#include "sim/net/sql.h"
+#include "sim/net/tcp/tcp_inside.h"
+#include "sim/pool/view.h"
+#include "sim/route/route.h"
+#include "sim/route/view.h"
+#include "sim/server/server_state.h"
+#include "sim/redis/store.h"
+
+#define ALL  (100 * PERCENT_ONE)
+#define NONE UINT64_MAX
+
+/* A wall that a kind's metrics and one of its parameters tell all about. */
+static const struct row {
+    enum kind_id kind; /* of databases: KIND_POSTGRES */
+    const char *used;
+    const char *setting; /* its limit, unless `used` is a share of time */
+    const char *waiting, *refused;
+    const char *words[LANGUAGES];
+} rows[] = {
+    /* clang-format off */
+    {KIND_MACHINE, "cpu", "cores", NULL, NULL, {"CPU (all cores, last second)",
+        "CPU(전체 코어, 최근 1초)"}},
+    {KIND_MACHINE, "ram_used", "ram", NULL, "oom_kills", {"memory (ram)", "메모리(ram)"}},
+    {KIND_MACHINE, "disk_busy", WALL_DISK, NULL, NULL, {"disk I/O", "디스크 I/O"}},
+    {KIND_MACHINE, "disk_used", "disk-size", NULL, NULL, {"disk space (disk-size)", "디스크 공간(disk-size)"}},
+    {KIND_MACHINE, "network_transmit_busy", "bandwidth", NULL, "network_transmit_drop", {
+        "outbound network (bandwidth)",
+        "네트워크 송신 대역폭(bandwidth)"}},
+    {KIND_MACHINE, "network_receive_busy", "bandwidth", NULL, "network_receive_drop", {
+        "inbound network (bandwidth)",
+        "네트워크 수신 대역폭(bandwidth)"}},
+    {KIND_STORE, "connected_clients", "maxclients", NULL, "rejected_connections", {
+        "connection limit (maxclients)",
+        "커넥션 한도(maxclients)"}},
+    {KIND_STORE, "used_memory", "maxmemory", NULL, NULL, {"memory (maxmemory)", "메모리(maxmemory)"}},
+    {KIND_BALANCER, "connections", "maxconn", NULL, NULL, {"connection limit (maxconn)",
+        "커넥션 한도(maxconn)"}},
+    {KIND_WORKER, "busy", "threads", "lag", NULL, {"thread pool (threads)",
+        "스레드 풀(threads)"}},
+    {KIND_WORKER, "busy", "concurrency", "lag", NULL, {"listener threads (concurrency)",
+        "리스너 스레드(concurrency)"}},
+    {KIND_RABBITMQ, "ready", "max-length", NULL, "dropped", {"queue length (max-length)",
+        "큐 길이(max-length)"}},
+    {KIND_POSTGRES, "connections", "max_connections", NULL, "rejected_connections", {
+        "connection limit (max_connections)",
+        "커넥션 한도(max_connections)"}},
+    {KIND_PGBOUNCER, "connections", "max_client_conn", NULL, "rejected_connections", {
+        "connection limit (max_client_conn)",
+        "커넥션 한도(max_client_conn)"}},
+    {KIND_PGBOUNCER, "sv_active", "default_pool_size", "cl_waiting", "query_wait_timeouts", {
+        "connection pool (default_pool_size)",
+        "커넥션 풀(default_pool_size)"}},
+    /* clang-format on */
+};
+
+struct list {
+    const struct world *world;
+    uint32_t id;
+    struct wall_sight *at;
+    unsigned count;
+};
+
+static bool has_metric(const struct list *list, const char *name, struct value *value)
+{
+    int row = name ? metric_find(component_kind(list->world, list->id), name) : -1;
+    /* Reading a metric changes nothing. */
+    return row >= 0 && metric_read((struct world *)list->world, list->id, (unsigned)row, value);
+}
+
+static uint64_t number_of(const struct list *list, const char *metric)
+{
+    struct value value;
+    return has_metric(list, metric, &value) ? (uint64_t)value.number : 0;
+}
+
+static struct wall_sight *add(struct list *list, struct wall_sight sight)
+{
+    struct wall_sight *to =
+        &list->at[list->count < WALL_SIGHTS_MOST ? list->count++ : list->count - 1];
+    *to = sight;
+    to->of = sight.of ? sight.of : "";
+    to->full = sight.used >= (sight.unit == UNIT_PERCENT ? CORE_FULL : sight.limit);
+    return to;
+}
+
+static void table_take(struct list *list)
+{
+    unsigned kind = component_at(list->world, list->id)->kind;
+    for (const struct row *row = rows; row < rows + sizeof rows / sizeof *rows; row++) {
+        struct value used;
+        if (row->kind != (sql_is_database(kind) ? KIND_POSTGRES : kind) ||
+            !has_metric(list, row->used, &used))
+            continue;
+        uint64_t limit = used.unit == UNIT_PERCENT
+                             ? ALL
+                             : parameter_by_name(list->world, list->id, row->setting);
+        bool is_replaced = kind == KIND_WORKER && strcmp(row->setting, "threads") == 0 &&
+                           parameter_by_name(list->world, list->id, "concurrency") != 0;
+        if (limit == 0 || is_replaced) /* 0: none is set */
+            continue;
+        struct wall_sight *sight =
+            add(list, (struct wall_sight){.words = row->words,
+                                          .setting = row->setting,
+                                          .used = (uint64_t)used.number,
+                                          .limit = limit,
+                                          .unit = used.unit,
+                                          .waiting = number_of(list, row->waiting),
+                                          .refused = number_of(list, row->refused)});
+        if (row->waiting)
+            sight->full = sight->full && sight->waiting != 0;
+        else if (sql_is_database(kind))
+            sight->full = sight->used + parameter_by_name(list->world, list->id,
+                                                          "superuser_reserved_connections") >=
+                          limit;
+    }
+}
+
+static void locks_take(struct list *list)
+{
+    static const char *const words[] = {"active sessions and lock waits",
+                                        "실행 중인 세션과 락 대기"};
+    add(list, (struct wall_sight){.words = words,
+                                  .setting = WALL_LOCKS,
+                                  .used = number_of(list, "active"),
+                                  .limit = NONE,
+                                  .waiting = number_of(list, "waiting"),
+                                  .refused = number_of(list, "lock_timeouts")})
+        ->full = number_of(list, "waiting") > 1;
+}
+
+/* A lock is saturated when most runs wait for it.  Those that wait for a connection do not count,
+ * because the lock's waiters may be holding the whole pool. */
+static void route_locks_take(struct list *list)
+{
+    static const char *const words[] = {"runs in progress and lock waits",
+                                        "진행 중인 실행과 락 대기"};
+    const struct route *route = route_of(list->world, list->id);
+    struct line_view lines[ROUTE_LINES_MAX];
+    uint64_t waiting = 0, active = 0;
+    for (uint32_t i = route_view(list->world, route->definition, lines); i-- > 0;) {
+        waiting += lines[i].waiting[RUN_WAIT_LOCK];
+        active += lines[i].requests - lines[i].waiting[RUN_WAIT_POOL];
+    }
+    if (waiting != 0)
+        add(list, (struct wall_sight){.words = words,
+                                      .setting = WALL_ROUTE_LOCK,
+                                      .used = route->running,
+                                      .limit = NONE,
+                                      .waiting = waiting})
+            ->full = waiting > 3 && 2 * waiting > active;
+}
+
+static void core_take(struct list *list)
+{
+    static const char *const words[] = {"Redis's single thread", "Redis 싱글 스레드"};
+    struct value used;
+    if (has_metric(list, "cpu", &used))
+        add(list, (struct wall_sight){.words = words,
+                                      .setting = WALL_ONE_CORE,
+                                      .used = (uint64_t)used.number,
+                                      .limit = ALL,
+                                      .unit = UNIT_PERCENT})
+            ->full = store_core_is_full(list->world, list->id);
+}
+
+static void ports_take(struct list *list)
+{
+    static const char *const words[] = {"ephemeral ports (ip_local_port_range)",
+                                        "임시 포트(ip_local_port_range)"};
+    uint32_t machine = component_at(list->world, list->id)->machine;
+    uint32_t all = tcp_ports_all(list->world, machine);
+    add(list, (struct wall_sight){.words = words,
+                                  .setting = "ip_local_port_range",
+                                  .used = all - tcp_ports_free(list->world, machine),
+                                  .limit = all});
+}
+
+static void workers_take(struct list *list)
+{
+    static const char *const words[] = {"connection limit (worker_connections)",
+                                        "커넥션 한도(worker_connections)"};
+    struct balancer_workers workers = balancer_workers_of(list->world, list->id);
+    if (workers.limit != 0)
+        add(list, (struct wall_sight){.words = words,
+                                      .setting = "worker_connections",
+                                      .used = workers.used,
+                                      .limit = workers.limit,
+                                      .refused = number_of(list, "dropped")})
+            ->full = workers.scarce;
+}
+
+static void accept_queue_take(struct list *list)
+{
+    static const char *const words[] = {"accept queue", "accept 큐"};
+    if (tcp_listening(list->world, list->id)) /* one more than the backlog fits */
+        add(list, (struct wall_sight){.words = words,
+                                      .setting = "acceptCount",
+                                      .used = tcp_accept_queue(list->world, list->id),
+                                      .limit = tcp_backlog(list->world, list->id) + 1ull});
+}
+
+static void server_take(struct list *list)
+{
+    static const char *const settings[WALLS] = {[WALL_CONNECTIONS] = "maxConnections",
+                                                [WALL_FILES] = "nofile",
+                                                [WALL_THREADS] = "maxThreads",
+                                                [WALL_GC] = "heap",
+                                                [WALL_HEAP] = "heap"};
+    struct server_walls walls;
+    server_walls_of(list->world, list->id, &walls);
+    for (unsigned i = 0; i < WALLS; i++)
+        if (settings[i])
+            add(list, (struct wall_sight){.setting = i == WALL_THREADS ? walls.threads_setting
+                                                                       : settings[i],
+                                          .used = walls.of[i].used,
+                                          .limit = walls.of[i].limit,
+                                          .unit = walls.of[i].unit})
+                ->full = walls.of[i].full;
+}
+
+static void calls_take(struct list *list)
+{
+    static const char *const words[] = {"connection pool (calls_connections)",
+                                        "커넥션 풀(calls_connections)"};
+    static const char *const places[POOL_CALLS] = {"bus", "sessions", "cache"};
+    for (uint32_t i = 0; i < calls_of(list->world, list->id)->targets.count; i++) {
+        const struct call_target *call =
+            call_target_at(list->world, list->id, i < POOLS ? server_target_index(i) : i + 1);
+        if (call->settings.sql || call->settings.connections == UINT32_MAX ||
+            (call->connection_count == 0 && call->queued == 0))
+            continue;
+        const char *of = i < POOL_CALLS ? places[i] : call->settings.name;
+        struct wall_sight *sight =
+            add(list, (struct wall_sight){.words = words,
+                                          .setting = "calls_connections",
+                                          .of = of,
+                                          .used = call->busy.in_use,
+                                          .limit = call->settings.connections,
+                                          .waiting = call->queued});
+        sight->full = sight->full && sight->waiting != 0;
+    }
+}
+
+static void pools_take(struct list *list)
+{
+    static const char *const words[] = {"connection pool (maximumPoolSize)",
+                                        "커넥션 풀(maximumPoolSize)"};
+    struct pool_sight pool;
+    for (uint32_t i = 0; pool_sight(list->world, list->id, i, &pool); i++) {
+        if (pool.database == 0)
+            continue;
+        struct wall_sight *sight =
+            add(list, (struct wall_sight){.words = words,
+                                          .setting = "maximumPoolSize",
+                                          .of = component_at(list->world, pool.database)->name,
+                                          .used = pool.active,
+                                          .limit = pool.size != 0 ? pool.size : NONE,
+                                          .waiting = pool.waiting});
+        sight->full = sight->full && sight->waiting != 0;
+    }
+}
+
+unsigned walls_of_part(const struct world *world, uint32_t id,
+                       struct wall_sight sights[WALL_SIGHTS_MOST])
+{
+    struct list list = {world, id, sights, 0};
+    unsigned kind = component_at(world, id)->kind;
+    if (kind == KIND_ROUTE)
+        route_locks_take(&list);
+    if (kind == KIND_ROUTE || !component_at(world, id)->up)
+        return list.count;
+    if (kind == KIND_STORE)
+        core_take(&list);
+    table_take(&list);
+    if (sql_is_database(kind))
+        locks_take(&list);
+    if (kind == KIND_BALANCER)
+        workers_take(&list);
+    if (kind == KIND_BALANCER || kind == KIND_CLIENT)
+        ports_take(&list);
+    if (kind == KIND_SERVER) {
+        server_take(&list);
+        calls_take(&list);
+    }
+    if (pools_are_in(world, id))
+        pools_take(&list);
+    accept_queue_take(&list);
+    return list.count;
+}
+
+/* --- the table -------------------------------------------------------------------------------- */
+
+static void append_limit(struct text_table *table, const struct wall_sight *sight)
+{
+    enum language language = table->language;
+    server_walls_append_value(table, sight->used, sight->unit);
+    server_walls_append_value(table, sight->limit, sight->unit);
+    text_add(text_table_cell(table), sight->full ? tr(language, "saturated", "포화") : "");
+    struct text *cell = text_table_cell(table);
+    text_printf(cell, "%s%s%s", sight->of, sight->of[0] ? ": " : "", sight->words[language]);
+    if (sight->waiting != 0)
+        text_printf(cell, tr(language, "; waiting: %s", ", 대기 %s"), GROUPED(sight->waiting));
+    if (sight->refused != 0)
+        text_printf(cell, tr(language, "; failed so far: %s", ", 누적 실패 %s"),
+                    GROUPED(sight->refused));
+    text_table_end_row(table);
+}
+
+static void append_component(struct text_table *table, const struct world *world, uint32_t id)
+{
+    struct wall_sight sights[WALL_SIGHTS_MOST];
+    unsigned count = walls_of_part(world, id, sights);
+    if (component_at(world, id)->kind == KIND_SERVER)
+        server_walls_add(world, id, table);
+    else if (count != 0)
+        text_printf(table->text, "%s\n", component_at(world, id)->name);
+    TEXT_TABLE_COLUMNS(table, {.width = 12, .right = true}, {.width = 11, .right = true},
+                       {.gap = 2, .width = 9});
+    if (count != 0)
+        text_table_heading(table, tr(table->language, "used\tlimit", "사용\t한도"));
+    for (unsigned i = 0; i < count; i++)
+        if (sights[i].words)
+            append_limit(table, &sights[i]);
+}
+
+static void walls_add(const struct world *world, struct text *text, enum language language)
+{
+    static const enum role order[] = {ROLE_SERVICE, ROLE_RULES, ROLE_USER, ROLE_GROUND};
+    struct text_table table = text_table_begin(text, language);
+    size_t before = text->used;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_SERVER)) != 0;)
+        append_component(&table, world, id);
+    for (unsigned i = 0; i < sizeof order / sizeof *order; i++)
+        for (uint32_t id = 0; (id = component_next_in(world, id, order[i])) != 0;)
+            if (component_at(world, id)->kind != KIND_SERVER)
+                append_component(&table, world, id);
+    if (text->used == before)
+        text_add(text,
+                 tr(language, "No component is running.\n", "실행 중인 구성 요소가 없습니다.\n"));
+    text_table_end(&table);
+}
+
+static const char *const given_away[] = {"connections",
+                                         "accepted",
+                                         "threads_busy",
+                                         "queued",
+                                         "heap_live",
+                                         "heap_used",
+                                         "gc_count",
+                                         "cpu",
+                                         "ram_used",
+                                         "disk_busy",
+                                         "connected_clients",
+                                         "used_memory",
+                                         "pool_active",
+                                         "pool_pending",
+                                         "busy",
+                                         "lag",
+                                         "waiting",
+                                         "active",
+                                         "sv_active",
+                                         "cl_waiting",
+                                         "ready",
+                                         "free_ports",
+                                         "dropped",
+                                         "rejected_connections",
+                                         NULL};
+
+const struct kind_report walls_report = {"walls",
+                                         "resource usage and limits of each component and host",
+                                         "구성 요소와 호스트별 리소스 사용량과 한도",
+                                         walls_add,
+                                         given_away,
+                                         NULL};

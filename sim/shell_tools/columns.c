@@ -1,0 +1,80 @@
+/* Numbers, sizes and dates in columns. */
+#include "sim/shell_tools/internal.h"
+
+static void padded(struct text *text, const char *words, size_t width, char pad)
+{
+    text_add(text, pad == '-' ? words : "");
+    for (size_t i = strlen(words); i < width; i++)
+        text_add_char(text, pad == '0' ? '0' : ' ');
+    text_add(text, pad == '-' ? "" : words);
+}
+
+void shell_say(struct text *text, const char *format, const struct shell_cell *cells)
+{
+    for (; *format != 0; format++) {
+        if (*format != '{') {
+            text_add_char(text, *format);
+            continue;
+        }
+        char digits[32], pad = *++format;
+        struct text number = TEXT_CLEARED(digits);
+        size_t width = 0;
+        for (format += pad == '-'; *format >= '0' && *format <= '9'; format++)
+            width = width * 10 + (size_t)(*format - '0');
+        if (*format == 'a')
+            text_add_ip(&number, (uint32_t)cells->number);
+        else if (*format == '.')
+            text_add_fixed(&number, (int64_t)cells->number, (unsigned)(format[1] - '0'));
+        else
+            text_add_u64(&number, cells->number);
+        padded(text, cells->words ? cells->words : digits, width, pad);
+        format += strcspn(format, "}");
+        cells++;
+    }
+}
+
+void shell_size(struct text *text, unsigned width, uint64_t bytes, bool up, const char *end)
+{
+    char words[24];
+    struct text cell = TEXT(words);
+    uint64_t unit = 1;
+    unsigned power = 0;
+    while (power < 5 && bytes / unit >= 1024) {
+        unit *= 1024;
+        power++;
+    }
+    uint64_t tenths = (bytes / unit * 10) + (bytes % unit * 10 + (up ? unit - 1 : 0)) / unit;
+    text_add_u64(&cell, up && tenths > 100 ? (tenths + 9) / 10 : tenths / 10);
+    if (power != 0 && tenths < 100)
+        SAY(&cell, ".{}", N(tenths % 10));
+    if (power != 0)
+        text_add_char(&cell, "KMGTP"[power - 1]);
+    text_add(&cell, power != 0 ? end : *end != 0 ? "B" : "");
+    padded(text, words, width, ' ');
+}
+
+void shell_date(struct text *text, const char *format, uint64_t time_ns)
+{
+    static const uint8_t days[] = {31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31};
+    static const char fields[] = "demHMSY";
+    uint64_t second = time_ns / SECOND_NS, day = second / 86400 % 365;
+    size_t month = 0;
+    while (day >= days[month])
+        day -= days[month++];
+    const uint64_t values[] = {day + 1,
+                               day + 1,
+                               month + 1,
+                               second / 3600 % 24,
+                               second / 60 % 60,
+                               second % 60,
+                               2026 + second / 86400 / 365};
+    for (; *format != 0; format++)
+        if (*format != '%')
+            text_add_char(text, *format);
+        else if (*++format == 'a')
+            text_add_bytes(text, &"ThuFriSatSunMonTueWed"[second / 86400 % 7 * 3], 3);
+        else if (*format == 'b')
+            text_add_bytes(text, &"JanFebMarAprMayJunJulAugSepOctNovDec"[3 * month], 3);
+        else
+            SAY(text, *format == 'e' ? "{2}" : "{02}", N(values[strchr(fields, *format) - fields]));
+}

@@ -1,0 +1,218 @@
+/* Who can be reached: ping (iputils), nc (OpenBSD's), dig 9.18 and ssh 9.2. */
+#include "sim/shell_tools/internal.h"
+
+#include "sim/shell_tools/tools.h"
+
+#define PINGS      4u /* where the real one would go on until Ctrl-C */
+#define PINGS_MOST 1000u
+
+struct pings {
+    uint64_t sent, received, errors, least_us, most_us, sum_us, squares;
+};
+
+static uint64_t root_of(uint64_t square)
+{
+    uint64_t root = 0;
+    for (uint64_t bit = 1ull << 31; bit != 0; bit >>= 1)
+        root += (root + bit) * (root + bit) <= square ? bit : 0;
+    return root;
+}
+
+static void pings_sum_add(struct text *text, const char *name, const struct pings *p,
+                          uint64_t every_ns)
+{
+    uint64_t lost = (p->sent - p->received) * 1000000 / p->sent;
+    lost += (p->sent - p->received) * 1000000 % p->sent * 2 >= p->sent;
+    SAY(text, "\n--- {} ping statistics ---\n{} packets transmitted, {} received, ", W(name),
+        N(p->sent), N(p->received));
+    if (p->errors != 0)
+        SAY(text, "+{} errors, ", N(p->errors));
+    text_add_decimal(text, (int64_t)lost, 4);
+    SAY(text, "% packet loss, time {}ms\n", N((p->sent - 1) * every_ns / MS_NS));
+    if (p->received != 0) {
+        uint64_t mean_us = p->sum_us / p->received;
+        SAY(text, "rtt min/avg/max/mdev = {.3}/{.3}/{.3}/{.3} ms\n", N(p->least_us), N(mean_us),
+            N(p->most_us), N(root_of(p->squares / p->received - mean_us * mean_us)));
+    } else if (p->errors > 1) {
+        SAY(text, "pipe {}\n", N(p->errors < 3 ? p->errors : 3));
+    }
+}
+
+/* Three digits, as ping rounds. */
+static void pong_add(struct text *text, struct pings *p, const char *from, uint64_t us)
+{
+    p->least_us = p->received++ == 0 || us < p->least_us ? us : p->least_us;
+    p->most_us = us > p->most_us ? us : p->most_us;
+    p->sum_us += us;
+    p->squares += us * us;
+    SAY(text, "64 bytes from {}: icmp_seq={} ttl=64 time=", W(from), N(p->sent));
+    if (us >= 99950)
+        SAY(text, "{} ms\n", N((us + 500) / 1000));
+    else if (us >= 9995)
+        SAY(text, "{.1} ms\n", N((us + 50) / 100));
+    else
+        SAY(text, us >= 1000 ? "{.2} ms\n" : "{.3} ms\n", N(us >= 1000 ? (us + 5) / 10 : us));
+}
+
+bool shell_ping(const struct shell_run *run)
+{
+    struct shell_options options;
+    struct shell_host host;
+    struct probe probe = probe_begin(run);
+    struct pings p = {0};
+    uint64_t count = PINGS, every_ns = SECOND_NS, round_ns;
+    char from[2 * NAME_BYTES], nothing[1];
+    if (!shell_options_read(run->words, "c:i:W:w:nq4", "", &options) || options.count != 1 ||
+        !shell_number(options.of['c'], PINGS_MOST, &count) || count == 0 ||
+        !shell_seconds(options.of['i'], &every_ns))
+        return false;
+    const char *name = options.rest[0];
+    if (!probe_resolve(run->world, run->machine, name, &host)) {
+        SAY(run->text, "ping: {}: Name or service not known\n", W(name));
+        return true;
+    }
+    bool numeric = options.of['n'] || name[strspn(name, "0123456789.")] == 0;
+    struct text *lines = options.of['q'] ? &TEXT(nothing) : run->text;
+    SAY(&TEXT(from), numeric ? "{a}" : "{} ({a})", {numeric ? NULL : name, host.address},
+        N(host.address));
+    SAY(run->text, "PING {} ({a}) 56(84) bytes of data.\n", W(name), N(host.address));
+    while (p.sent < count) {
+        enum probe_end end = probe_echo(&probe, run->machine, host.machine, &round_ns);
+        uint32_t own = tcp_address(run->world, run->machine);
+        p.sent++;
+        p.errors += end == PROBE_NO_ROUTE;
+        if (end == PROBE_OPEN)
+            pong_add(lines, &p, from, round_ns / US_NS);
+        if (end != PROBE_NO_ROUTE)
+            continue;
+        SAY(lines, numeric ? "From {a}" : "From {a} ({a})", N(own), N(own));
+        SAY(lines, " icmp_seq={} Destination Host Unreachable\n", N(p.sent));
+    }
+    text_add(run->text, options.of['c'] ? "" : "^C");
+    pings_sum_add(run->text, name, &p, every_ns);
+    return true;
+}
+
+/* /etc/services */
+static const char *service_of(uint64_t port)
+{
+    static const struct {
+        uint16_t port;
+        const char *name;
+    } services[] = {{22, "ssh"},    {80, "http"},         {3306, "mysql"},
+                    {5672, "amqp"}, {5432, "postgresql"}, {6379, "redis"}};
+    for (size_t i = 0; i < sizeof services / sizeof *services; i++)
+        if (services[i].port == port)
+            return services[i].name;
+    return "*";
+}
+
+/* It always speaks as with -v: the lab has no exit status to show. */
+bool shell_nc(const struct shell_run *run)
+{
+    struct shell_options options;
+    struct shell_host host;
+    struct probe probe = probe_begin(run);
+    uint64_t port = 0, patience_ns = TIME_NEVER;
+    uint32_t id;
+    char who[2 * NAME_BYTES];
+    if (!shell_options_read(run->words, "zvn4w:", "", &options) || options.count != 2 ||
+        !shell_number(options.rest[1], 65535, &port) ||
+        !shell_seconds(options.of['w'], &patience_ns))
+        return false;
+    const char *name = options.rest[0];
+    if (!probe_resolve(run->world, run->machine, name, &host)) {
+        SAY(run->text, "nc: getaddrinfo for host \"{}\" port {}: Name or service not known\n",
+            W(name), N(port));
+        return true;
+    }
+    enum probe_end end = probe_connect(&probe, run->machine, &host, port, patience_ns, &id);
+    SAY(&TEXT(who), name[strspn(name, "0123456789.")] ? "{} ({a})" : "{}", W(name),
+        N(host.address));
+    if (end == PROBE_OPEN)
+        SAY(run->text, "Connection to {} {} port [tcp/{}] succeeded!\n", W(who), N(port),
+            W(service_of(port)));
+    else if (probe.took_ns >= patience_ns)
+        SAY(run->text, "nc: connect to {} port {} (tcp) timed out: Operation now in progress\n",
+            W(who), N(port));
+    else
+        SAY(run->text, "nc: connect to {} port {} (tcp) failed: {}\n", W(who), N(port),
+            W(probe_reason(end)));
+    return true;
+}
+
+bool shell_dig(const struct shell_run *run)
+{
+    const char *name = NULL;
+    bool brief = false;
+    struct shell_host host;
+    struct probe probe = probe_begin(run);
+    for (unsigned i = 1; i < run->words->count; i++) {
+        const char *word = command_word(run->words, i);
+        if (is_word(word, "+short"))
+            brief = true;
+        else if (name == NULL && strchr("+-@", *word) == NULL)
+            name = word;
+        else if (!shell_among(word, "A"))
+            return false;
+    }
+    if (name == NULL)
+        return false;
+    bool known = probe_resolve(run->world, run->machine, name, &host) &&
+                 name[strspn(name, "0123456789.")] != 0;
+    const char *tabs = &"\t\t\t"[strlen(name) < 7 ? 0 : strlen(name) < 15 ? 1 : 2];
+    if (brief) {
+        SAY(run->text, known ? "{a}\n" : "", N(host.address));
+        return true;
+    }
+    SAY(run->text,
+        "\n; <<>> DiG 9.18.49-1~deb12u3-Debian <<>> {}\n;; global options: +cmd\n;; Got answer:\n"
+        ";; ->>HEADER<<- opcode: QUERY, status: {}, id: {}\n"
+        ";; flags: qr {}rd ra; QUERY: 1, ANSWER: {}, AUTHORITY: 0, ADDITIONAL: 1\n\n"
+        ";; OPT PSEUDOSECTION:\n; EDNS: version: 0, flags:; udp: 1232\n"
+        ";; QUESTION SECTION:\n;{}.{}\tIN\tA\n\n",
+        W(name), W(known ? "NOERROR" : "NXDOMAIN"), N(stream_below(&probe.draws, 65536)),
+        W(known ? "aa " : ""), N(known), W(name), W(tabs));
+    if (known)
+        SAY(run->text, ";; ANSWER SECTION:\n{}.{}0\tIN\tA\t{a}\n\n", W(name), W(tabs),
+            N(host.address));
+    text_add(run->text, ";; Query time: 0 msec\n;; SERVER: 127.0.0.1#53(127.0.0.1) (UDP)\n");
+    shell_date(run->text, ";; WHEN: %a %b %d %H:%M:%S UTC %Y\n", run->world->now_ns);
+    SAY(run->text, ";; MSG SIZE  rcvd: {}\n", N(strlen(name) + (known ? 45 : 29)));
+    return true;
+}
+
+/* Without a command it shows what one sees first there: uptime. */
+bool shell_ssh(const struct shell_run *run)
+{
+    struct shell_host host;
+    struct probe probe = probe_begin(run);
+    struct command words;
+    uint32_t id;
+    unsigned at = 1;
+    while (*command_word(run->words, at) == '-')
+        at += shell_among(command_word(run->words, at), "-o -i -l") ? 2 : 1;
+    if (at >= run->words->count)
+        return false;
+    const char *name = command_word(run->words, at);
+    name = strchr(name, '@') ? strchr(name, '@') + 1 : name;
+    if (!probe_resolve(run->world, run->machine, name, &host)) {
+        SAY(run->text, "ssh: Could not resolve hostname {}: Name or service not known\n", W(name));
+        return true;
+    }
+    enum probe_end end = probe_connect(&probe, run->machine, &host, 22, TIME_NEVER, &id);
+    if (end != PROBE_OPEN) {
+        SAY(run->text, "ssh: connect to host {} port 22: {}\n", W(name), W(probe_reason(end)));
+        return true;
+    }
+    if (at + 1 == run->words->count)
+        command_of(&words, "uptime", NULL);
+    else
+        command_tail(&words, run->words, at + 1);
+    if (is_word(command_word(&words, 0), "ssh"))
+        return false; /* one hop */
+    if (tools_tell(run->world, host.machine, &words, run->text, run->error))
+        return true;
+    run->error->word = (uint16_t)(run->error->word + at + 1);
+    return false;
+}

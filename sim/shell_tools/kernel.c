@@ -1,0 +1,132 @@
+/* The kernel's log: dmesg of util-linux 2.38, and journalctl -k. */
+#include "sim/shell_tools/internal.h"
+
+enum level { ERR = 3, WARN, NOTICE, INFO, LEVELS = 8 };
+static const char *const level_names[LEVELS] = {"emerg", "alert",  "crit", "err",
+                                                "warn",  "notice", "info", "debug"};
+
+/* Takes the place of a line of the boot; false: there are no more. */
+static bool boot_line(const struct shell_run *run, unsigned i, uint64_t *after_us,
+                      enum level *level, struct text *words)
+{
+    const struct world *world = run->world;
+    uint64_t kib = parameter_get(world, run->machine, MACHINE_RAM) >> 10;
+    uint64_t cores = parameter_get(world, run->machine, MACHINE_CORES);
+    const struct {
+        uint64_t after_us;
+        enum level level;
+        const char *format;
+        struct shell_cell cells[2];
+    } lines[] = {
+        {0,
+         NOTICE,
+         "Linux version 6.1.0 (debian-kernel@lists.debian.org) #1 SMP PREEMPT_DYNAMIC",
+         {N(0)}},
+        {0, INFO, "Command line: BOOT_IMAGE=/boot/vmlinuz-6.1.0 root=/dev/vda1 ro", {N(0)}},
+        {0, INFO, "Hypervisor detected: KVM", {N(0)}},
+        {21408, INFO, "Memory: {}K/{}K available", {N(kib), N(kib)}},
+        {104377,
+         INFO,
+         cores == 1 ? "smp: Brought up 1 node, {} CPU" : "smp: Brought up 1 node, {} CPUs",
+         {N(cores)}},
+        {188051, INFO, "NET: Registered PF_INET protocol family", {N(0)}},
+        {402963,
+         NOTICE,
+         "virtio_blk virtio1: [vda] {} 512-byte logical blocks",
+         {N(parameter_get(world, run->machine, MACHINE_DISK_SIZE) / 512)}},
+        {611240,
+         INFO,
+         "EXT4-fs (vda1): mounted filesystem with ordered data mode. Quota mode: none.",
+         {N(0)}},
+        {655812, INFO, "Run /sbin/init as init process", {N(0)}},
+        {730119,
+         INFO,
+         "systemd[1]: Hostname set to <{}>.",
+         {W(component_at(world, run->machine)->name)}},
+        {948526, INFO, "IPv6: ADDRCONF(NETDEV_CHANGE): eth0: link becomes ready", {N(0)}}};
+    if (i >= sizeof lines / sizeof *lines)
+        return false;
+    *after_us = lines[i].after_us;
+    *level = lines[i].level;
+    shell_say(words, lines[i].format, lines[i].cells);
+    return true;
+}
+
+void shell_boot_journal(const struct shell_run *run, uint64_t since_ns)
+{
+    uint64_t boot_ns = booted_ns(run->world, run->machine), after_us;
+    enum level level;
+    char words[160];
+    for (unsigned i = 0; boot_ns >= since_ns && boot_line(run, i, &after_us, &level, &TEXT(words));
+         i++) {
+        shell_date(run->text, "%b %d %H:%M:%S ", boot_ns + after_us * US_NS);
+        SAY(run->text, "{} {}{}\n", W(component_at(run->world, run->machine)->name),
+            W(strstr(words, "systemd[") ? "" : "kernel: "), W(words));
+    }
+}
+
+/* "err,warn" as bits; 0: a name is not known. */
+static unsigned levels_read(const char *list)
+{
+    unsigned bits = 0;
+    while (*list != 0) {
+        size_t bytes = strcspn(list, ",");
+        unsigned i = 0;
+        while (i < LEVELS &&
+               (strlen(level_names[i]) != bytes || strncmp(list, level_names[i], bytes) != 0))
+            i++;
+        if (i == LEVELS)
+            return 0;
+        bits |= 1u << i;
+        list += bytes + (list[bytes] == ',');
+    }
+    return bits;
+}
+
+static void line_add(const struct shell_run *run, const struct shell_options *options,
+                     uint64_t at_ns, enum level level, const char *words)
+{
+    if (at_ns > run->world->now_ns ||
+        (options->of['l'] && !(levels_read(options->of['l']) >> level & 1)))
+        return;
+    if (options->of['x'])
+        SAY(run->text, "kern  :{-6}: ", W(level_names[level]));
+    if (options->of['T'])
+        shell_date(run->text, "[%a %b %e %H:%M:%S %Y] ", at_ns);
+    else if (!options->of['t'])
+        SAY(run->text, "[{12.6}] ", N((at_ns - booted_ns(run->world, run->machine)) / US_NS));
+    SAY(run->text, "{}\n", W(words));
+}
+
+/* The ring of the kernel begins with its boot. */
+bool shell_dmesg(const struct shell_run *run)
+{
+    uint64_t boot_ns = booted_ns(run->world, run->machine), after_us;
+    struct shell_options options;
+    struct log_line line;
+    enum level level;
+    char words[160];
+    if (!shell_options_read(
+            run->words, "TtwxkPl:", "ctime=T notime=t follow=w decode=x kernel=k nopager=P level=l",
+            &options) ||
+        options.count != 0)
+        return false;
+    if (options.of['l'] && levels_read(options.of['l']) == 0) {
+        SAY(run->text, "dmesg: unknown level '{}'\n", W(options.of['l']));
+        return true;
+    }
+    for (unsigned i = 0; boot_line(run, i, &after_us, &level, &TEXT(words)); i++)
+        line_add(run, &options, boot_ns + after_us * US_NS, level, words);
+    for (uint32_t i = 0; component_log_line(run->world, run->machine, i, &line); i++) {
+        if (line.time_ns < boot_ns)
+            continue;
+        level = shell_has_any(line.words, "Out of memory|error|blocked for more")   ? ERR
+                : shell_has_any(line.words, "SYN flooding|oom-kill:|out of memory") ? INFO
+                                                                                    : WARN;
+        line_add(run, &options, line.time_ns, level, line.words);
+        SAY(&TEXT(words), "{} callbacks suppressed", N(line.again));
+        if (line.again != 0)
+            line_add(run, &options, line.last_ns, WARN, words);
+    }
+    return true;
+}

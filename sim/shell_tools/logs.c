@@ -1,0 +1,253 @@
+/* A part's log file, with the head that the real program writes before each line. */
+#include "sim/shell_tools/internal.h"
+
+#include "sim/server/server.h"
+#include "sim/redis/store_state.h"
+
+/* A line of the file. */
+struct written {
+    uint64_t time_ns;
+    uint64_t again; /* not 0: it stands for so many repeats, the last at time_ns */
+    const char *words;
+};
+
+/* What the earlier lines of a Redis log tell of the later ones. */
+struct redis_writer {
+    char role;
+    uint64_t child; /* its pid; 0 none */
+};
+
+bool shell_has_any(const char *words, const char *list)
+{
+    while (*list != 0) {
+        char part[48];
+        text_add_bytes(&TEXT(part), list, strcspn(list, "|"));
+        if (strstr(words, part) != NULL)
+            return true;
+        list += strcspn(list, "|");
+        list += *list == '|';
+    }
+    return false;
+}
+
+/* Redis says its pid when it starts.  Of others only that of this life is kept, and all earlier
+ * lives show the one before it. */
+uint32_t shell_pid_at(const struct world *world, uint32_t id, uint64_t time_ns)
+{
+    uint32_t pid = component_pid(world, id);
+    struct log_line line;
+    if (time_ns >= component_at(world, id)->restart.started_ns)
+        return pid;
+    pid--;
+    for (uint32_t i = 0; component_log_line(world, id, i, &line) && line.time_ns <= time_ns; i++) {
+        const char *at = strstr(line.words, ", pid=");
+        if (at == NULL)
+            continue;
+        for (pid = 0, at += 6; *at >= '0' && *at <= '9'; at++)
+            pid = pid * 10 + (uint32_t)(*at - '0');
+    }
+    return pid;
+}
+
+static const char as_replica[] = "Connecting to MASTER|MASTER <-> REPLICA|with master lost|"
+                                 "Before turning into a replica|Reconnecting to MASTER";
+
+static void redis_head(struct text *text, struct redis_writer *writer, uint32_t pid,
+                       struct written line)
+{
+    const char *forked = strstr(line.words, " by pid ");
+    bool child = writer->child != 0 && shell_has_any(line.words, "DB saved on disk|Fork CoW");
+    bool starts = strstr(line.words, "just started") != NULL;
+    bool warns =
+        writer->role == 'X'
+            ? !shell_has_any(line.words, "+slave|+sentinel|+failover-state-|+convert|+fix|+reboot")
+            : shell_has_any(line.words, "rror|Can't|WARNING|ailed|lost|imeout|hutdown|bye|"
+                                        "scheduled to be closed|closed for|Killing|oO0Oo|"
+                                        "Server initialized|Unable|===|by signal");
+    if (writer->role != 'X' && shell_has_any(line.words, as_replica))
+        writer->role = 'S';
+    if (strstr(line.words, "MASTER MODE enabled"))
+        writer->role = 'M';
+    if (forked != NULL || strstr(line.words, "terminated"))
+        writer->child = 0;
+    for (const char *c = forked ? forked + 8 : ""; *c >= '0' && *c <= '9'; c++)
+        writer->child = writer->child * 10 + (uint64_t)(*c - '0');
+    SAY(text, "{}:", N(child ? writer->child : pid));
+    text_add_char(text, (char)(child || (starts && writer->role != 'X') ? 'C' : writer->role));
+    shell_date(text, " %d %b %Y %H:%M:%S", line.time_ns);
+    SAY(text, ".{03} {} ", N(line.time_ns / MS_NS % 1000), W(warns || starts ? "#" : "*"));
+}
+
+/* Of a server, a worker or a client: Spring Boot 3's on a JVM, else a time and a level. */
+static void app_head(const struct world *world, uint32_t id, struct text *text, struct written line)
+{
+    uint64_t stack = component_at(world, id)->kind == KIND_SERVER
+                         ? parameter_get(world, id, SERVER_STACK)
+                         : STACK_CUSTOM;
+    bool bad = shell_has_any(line.words, "Exception|rror|ERROR|ailed|imeout|efused|OOM|READONLY");
+    shell_date(text, "%Y-%m-%dT%H:%M:%S", line.time_ns);
+    SAY(text, ".{03}Z {5} ", N(line.time_ns / MS_NS % 1000), W(bad ? "ERROR" : "INFO"));
+    if (server_stack_is_tomcat(stack) || stack == STACK_NETTY || stack == STACK_WEBFLUX)
+        SAY(text, "{} --- [{}] ", N(shell_pid_at(world, id, line.time_ns)),
+            W(component_at(world, id)->name));
+}
+
+/* A balancer writes some lines as nginx does, and the others as HAProxy does through rsyslog. */
+static void balancer_head(const struct world *world, uint32_t id, struct text *text,
+                          struct written line)
+{
+    uint32_t pid = shell_pid_at(world, id, line.time_ns);
+    if (shell_has_any(line.words, "upstream|limiting |delaying |worker_connections")) {
+        shell_date(text, "%Y/%m/%d %H:%M:%S", line.time_ns);
+        SAY(text, " [{}] {}#{}: ",
+            W(strstr(line.words, "worker_connections")                      ? "alert"
+              : shell_has_any(line.words, "delaying |temporarily disabled") ? "warn"
+                                                                            : "error"),
+            N(pid), N(pid));
+        return;
+    }
+    shell_date(text, "%Y-%m-%dT%H:%M:%S", line.time_ns);
+    SAY(text, ".{06}+00:00 {} haproxy[{}]: ", N(line.time_ns / US_NS % 1000000),
+        W(component_at(world, component_at(world, id)->machine)->name), N(pid));
+}
+
+static void head_add(const struct world *world, uint32_t id, struct text *text,
+                     struct redis_writer *writer, struct written line)
+{
+    static const struct {
+        const char *date, *rest; /* the rest takes the part of the second, and the pid */
+        uint64_t unit_ns;
+    } heads[KIND_COUNT] = {[KIND_POSTGRES] = {"%Y-%m-%d %H:%M:%S", ".{03} UTC [{}] ", MS_NS},
+                           [KIND_PGBOUNCER] = {"%Y-%m-%d %H:%M:%S", ".{03} UTC [{}] ", MS_NS},
+                           [KIND_MYSQL] = {"%Y-%m-%dT%H:%M:%S", ".{06}Z 0 ", US_NS},
+                           [KIND_MARIADB] = {"%Y-%m-%d %H:%M:%S", " 0 ", US_NS},
+                           [KIND_RABBITMQ] = {"%Y-%m-%d %H:%M:%S", ".{06}+00:00 ", US_NS},
+                           [KIND_KAFKA] = {"[%Y-%m-%d %H:%M:%S", ",{03}] ", MS_NS},
+                           [KIND_MONITOR] = {"ts=%Y-%m-%dT%H:%M:%S", ".{03}Z ", MS_NS}};
+    unsigned kind = component_at(world, id)->kind;
+    uint32_t pid = shell_pid_at(world, id, line.time_ns);
+    if (kind == KIND_STORE || kind == KIND_SENTINEL) {
+        redis_head(text, writer, pid, line);
+    } else if (kind == KIND_BALANCER) {
+        balancer_head(world, id, text, line);
+    } else if (heads[kind].date != NULL) {
+        shell_date(text, heads[kind].date, line.time_ns);
+        SAY(text, heads[kind].rest, N(line.time_ns % SECOND_NS / heads[kind].unit_ns), N(pid));
+    } else {
+        app_head(world, id, text, line);
+    }
+}
+
+/* In the order of time.  What systemd says of the part is in the journal only. */
+static size_t lines_of(const struct world *world, uint32_t id, struct written *lines)
+{
+    struct log_line line;
+    size_t count = 0;
+    for (uint32_t i = 0; component_log_line(world, id, i, &line); i++) {
+        if (strncmp(line.words, "systemd[1]: ", 12) == 0)
+            continue;
+        const struct written both[] = {{line.time_ns, 0, line.words},
+                                       {line.last_ns, line.again > 1 ? line.again : 0, line.words}};
+        for (unsigned k = 0; k <= (line.again != 0); k++) {
+            size_t at = count++;
+            for (; at > 0 && lines[at - 1].time_ns > both[k].time_ns; at--)
+                lines[at] = lines[at - 1];
+            lines[at] = both[k];
+        }
+    }
+    return count;
+}
+
+/* A Redis that was a replica at the first line that tells of its role was one before, too. */
+static char first_role(const struct world *world, uint32_t id, const struct written *lines,
+                       size_t count)
+{
+    if (component_at(world, id)->kind != KIND_STORE)
+        return 'X';
+    for (size_t i = 0; i < count; i++) {
+        if (shell_has_any(lines[i].words, "Before turning into a replica|asks for synchronization"))
+            return 'M';
+        if (shell_has_any(lines[i].words, as_replica) || strstr(lines[i].words, "MASTER MODE"))
+            return 'S';
+    }
+    return store_at(world, id)->repl.master != 0 ? 'S' : 'M';
+}
+
+static void field_copy(struct text *value, const char *words, const char *key, const char *ends)
+{
+    const char *at = strstr(words, key);
+    at = at != NULL ? at + strlen(key) : "";
+    text_add_bytes(value, at, strcspn(at, ends));
+}
+
+/* Redis prints all of CLIENT LIST's line for a client that it closes; the log keeps four fields.
+ * A replica's age and last command follow from earlier lines.  The lab keeps no descriptors. */
+static void closed_client_add(const struct world *world, uint32_t id, struct text *text,
+                              const struct written *lines, size_t at)
+{
+    const char *words = lines[at].words, *flags = strstr(words, " flags=");
+    char address[24], peer[40], bytes[24];
+    uint64_t output = 0, since_ns = lines[0].time_ns;
+    bool replica = flags[7] == 'S', subscriber = flags[7] == 'P', syncs = false;
+    field_copy(&TEXT(address), words, " addr=", ": ");
+    field_copy(&TEXT(bytes), words, " omem=", " ");
+    shell_number(bytes, INT64_MAX, &output);
+    SAY(&TEXT(peer), "eplica {}:", W(address));
+    for (size_t i = 0; i < at; i++) {
+        bool named = replica && strstr(lines[i].words, peer) != NULL;
+        bool asks =
+            named && shell_has_any(lines[i].words, "asks for synchronization|resync requested");
+        if (asks || strstr(lines[i].words, "just started") != NULL)
+            since_ns = lines[i].time_ns;
+        syncs = asks || (syncs && !(named && strstr(lines[i].words, "succeeded") != NULL));
+    }
+    uint64_t age_s = (lines[at].time_ns - since_ns) / SECOND_NS;
+    text_add_bytes(text, words, (size_t)(flags - words));
+    SAY(text, " laddr={a}:{} fd=8 name= age={} idle={}",
+        N(tcp_address(world, component_at(world, id)->machine)), N(component_port(world, id)),
+        N(age_s), N(syncs ? age_s : 0));
+    text_add_bytes(text, flags, 8);
+    SAY(text,
+        " db=0 sub=0 psub={} ssub=0 multi=-1 qbuf=0 qbuf-free=0 argv-mem=0 multi-mem=0 rbs=1024 "
+        "rbp=0 obl=0 oll={} omem={} tot-mem={} events={} cmd={} user=default redir=-1 resp=2{}",
+        N(subscriber), N((output + 20503) / 20504), N(output), N(output + 1800),
+        W(syncs ? "r" : "rw"),
+        W(syncs        ? "psync"
+          : replica    ? "replconf"
+          : subscriber ? "psubscribe"
+                       : "get"),
+        W(strstr(words, " scheduled to be closed")));
+}
+
+static bool closes_client(const char *words)
+{
+    const char *flags = strstr(words, " flags=");
+    return strncmp(words, "Client id=", 10) == 0 && flags != NULL &&
+           strstr(flags, " scheduled to be closed") != NULL;
+}
+
+uint64_t shell_log_add(const struct world *world, uint32_t id, struct text *text,
+                       uint64_t *modified_ns)
+{
+    struct written lines[2 * COMPONENT_LOG_LINES];
+    size_t count = lines_of(world, id, lines);
+    struct redis_writer writer = {.role = first_role(world, id, lines, count)};
+    uint64_t bytes = 0;
+    for (size_t i = 0; i < count; i++) {
+        char words[800];
+        struct text line = TEXT(words);
+        head_add(world, id, &line, &writer, lines[i]);
+        if (lines[i].again != 0) /* as rsyslog folds them */
+            SAY(&line, "message repeated {} times: [ {}]", N(lines[i].again), W(lines[i].words));
+        else if (closes_client(lines[i].words))
+            closed_client_add(world, id, &line, lines, i);
+        else
+            text_add(&line, lines[i].words);
+        text_add_char(&line, '\n');
+        bytes += line.used;
+        if (text != NULL)
+            text_add(text, words);
+    }
+    *modified_ns = count != 0 ? lines[count - 1].time_ns : component_at(world, id)->began_ns;
+    return bytes;
+}

@@ -1,0 +1,81 @@
+/* The words behind a tool's name. */
+#include "sim/shell_tools/internal.h"
+
+/* The letter that stands for a long option; 0 none. */
+static char letter_of(const char *longs, const char *name, size_t bytes)
+{
+    char word[40];
+    while (text_list_next(&longs, word, sizeof word))
+        if (strlen(word) == bytes + 2 && strncmp(word, name, bytes) == 0)
+            return word[bytes + 1];
+    return 0;
+}
+
+bool shell_options_read(const struct command *words, const char *letters, const char *longs,
+                        struct shell_options *options)
+{
+    *options = (struct shell_options){0};
+    for (unsigned i = 1; i < words->count; i++) {
+        const char *at = command_word(words, i);
+        if (at[0] != '-' || at[1] == 0) {
+            options->rest[options->count++] = at;
+            continue;
+        }
+        for (bool is_long = *++at == '-'; *at != 0;) {
+            size_t bytes = is_long ? strcspn(at, "=") : 1;
+            char letter = (char)(is_long ? letter_of(longs, at + 1, bytes - 1) : *at);
+            const char *known = letter == 0 || letter == ':' ? NULL : strchr(letters, letter);
+            at += bytes + (is_long && at[bytes] == '=');
+            if (known == NULL || (known[1] == ':' && *at == 0 && i + 1 == words->count))
+                return false;
+            options->of[(unsigned char)letter] = known[1] != ':' ? ""
+                                                 : *at != 0      ? at
+                                                                 : command_word(words, ++i);
+            if (known[1] == ':' || is_long)
+                break;
+        }
+    }
+    return true;
+}
+
+bool shell_number(const char *word, uint64_t most, uint64_t *number)
+{
+    if (word == NULL)
+        return true;
+    size_t digits = strspn(word, "0123456789");
+    if (digits == 0 || digits > 18 || word[digits] != 0)
+        return false;
+    for (*number = 0; *word != 0; word++)
+        *number = *number * 10 + (uint64_t)(*word - '0');
+    return *number <= most;
+}
+
+bool shell_seconds(const char *word, uint64_t *time_ns)
+{
+    uint64_t sum_ns = 0, unit_ns = 0; /* of the next digit behind the point */
+    bool point = false;
+    for (const char *at = word; at != NULL && *at != 0; at++) {
+        uint64_t digit = (uint64_t)(*at - '0');
+        if (*at == '.' && !point) {
+            point = true;
+            unit_ns = SECOND_NS;
+        } else if (digit > 9 || sum_ns > 86400 * SECOND_NS) {
+            return false;
+        } else {
+            unit_ns /= 10;
+            sum_ns = point ? sum_ns + digit * unit_ns : sum_ns * 10 + digit * SECOND_NS;
+        }
+    }
+    if (sum_ns != 0)
+        *time_ns = sum_ns;
+    return true;
+}
+
+bool shell_among(const char *word, const char *list)
+{
+    char one[40];
+    while (text_list_next(&list, one, sizeof one))
+        if (text_same_key(word, one))
+            return true;
+    return false;
+}

@@ -1,0 +1,172 @@
+/* The network from one machine: names, what becomes of a packet, and of a connect(2). */
+#include "sim/shell_tools/internal.h"
+
+#include "sim/net/dns.h"
+#include "sim/net/neighbour.h"
+#include "sim/net/tcp/tcp_tell.h"
+#include "sim/redis/store_state.h"
+
+#define ARP_NS   (3 * SECOND_NS)
+#define LOOPBACK (127u << 24 | 1u)
+
+static bool address_read(const char *name, uint32_t *address)
+{
+    *address = 0;
+    for (unsigned i = 0; i < 4; i++) {
+        size_t digits = strspn(name, "0123456789");
+        uint32_t part = 0;
+        if (digits == 0 || digits > 3 || name[digits] != (i < 3 ? '.' : 0))
+            return false;
+        while (digits-- > 0)
+            part = part * 10 + (uint32_t)(*name++ - '0');
+        if (part > 255)
+            return false;
+        name += i < 3;
+        *address = *address << 8 | part;
+    }
+    return true;
+}
+
+static bool is_cut(const struct world *world, uint32_t a, uint32_t b)
+{
+    uint32_t there = way_find(world, a, b), back = way_find(world, b, a);
+    return (there && way_at(world, there)->cut) || (back && way_at(world, back)->cut);
+}
+
+/* A standby answers for a virtual address that it took over. */
+static uint32_t answers_for(const struct world *world, uint32_t from, uint32_t id)
+{
+    const struct component *part = component_at(world, id);
+    uint32_t holder = tcp_address_holder(world, id);
+    bool reached = part->up && !part->paused && !is_cut(world, from, part->machine);
+    return holder != 0 && !reached ? holder : id;
+}
+
+bool probe_resolve(const struct world *world, uint32_t from, const char *name,
+                   struct shell_host *host)
+{
+    uint32_t id = component_find(world, name);
+    if (id != 0 && component_at(world, id)->kind == KIND_ENDPOINT)
+        id = dns_target(world, id);
+    *host = (struct shell_host){from, 0, LOOPBACK};
+    if (id != 0 && component_at(world, id)->machine != 0) {
+        host->part = answers_for(world, from, id);
+        host->machine = component_at(world, host->part)->machine;
+        host->address = tcp_address(world, component_at(world, id)->machine);
+        return true;
+    }
+    if (is_word(name, "localhost"))
+        return true;
+    if (!address_read(name, &host->address))
+        return false;
+    if (host->address >> 24 == 127 || host->address == 0)
+        return true;
+    host->machine = component_next(world, 0, KIND_MACHINE);
+    for (uint32_t address = tcp_address(world, host->machine);
+         host->machine != 0 && address != host->address; address++)
+        host->machine = component_next(world, host->machine, KIND_MACHINE);
+    return true;
+}
+
+struct probe probe_begin(const struct shell_run *run)
+{
+    struct world *world = run->world;
+    const char *name = component_at(world, run->machine)->name;
+    return (struct probe){world, stream_of(world->seed ^ world->now_ns, name, "probe"), 0};
+}
+
+/* One way, behind all that waits for the wire and for both cards.  False: it is lost. */
+static bool travels(struct probe *probe, uint32_t from, uint32_t to, uint64_t *time_ns)
+{
+    const struct world *world = probe->world;
+    uint32_t index = way_find(world, from, to);
+    const struct way *way = index != 0 ? way_at(world, index) : NULL;
+    uint64_t values[LINK_PARAMETERS];
+    if (from == to && way == NULL) {
+        *time_ns += LOOPBACK_LATENCY_NS;
+        return true;
+    }
+    for (unsigned i = 0; i < LINK_PARAMETERS; i++)
+        values[i] = way ? way->values[i] : parameter_get(world, world->network, i);
+    *time_ns += values[LINK_LATENCY];
+    if (from == to)
+        return true;
+    uint64_t wire_ns = way && way->free_ns > world->now_ns ? way->free_ns - world->now_ns : 0;
+    uint64_t card_ns = card_wait_ns(world, from, CARD_OUT);
+    *time_ns += (wire_ns > card_ns ? wire_ns : card_ns) + card_wait_ns(world, to, CARD_IN) +
+                stream_below(&probe->draws, values[LINK_JITTER] + 1);
+    return !stream_chance(&probe->draws, values[LINK_LOSS], 100 * PERCENT_ONE);
+}
+
+enum probe_end probe_echo(struct probe *probe, uint32_t from, uint32_t to, uint64_t *round_ns)
+{
+    *round_ns = 0;
+    if (to == 0)
+        return PROBE_NO_ROUTE;
+    bool cut = is_cut(probe->world, from, to);
+    if (neighbour_would_be_silent(probe->world, from, to, cut))
+        return PROBE_NO_ROUTE;
+    if (cut || !component_at(probe->world, to)->up)
+        return PROBE_TIMED_OUT;
+    return travels(probe, from, to, round_ns) && travels(probe, to, from, round_ns)
+               ? PROBE_OPEN
+               : PROBE_TIMED_OUT;
+}
+
+bool probe_listens(const struct world *world, uint32_t id, uint64_t port)
+{
+    const struct component *part = component_at(world, id);
+    if (part->kind == KIND_MONITOR)
+        return part->up && port == MONITOR_PORT;
+    if (part->kind == KIND_STORE && port != component_port(world, id) &&
+        store_at(world, id)->cluster == 0)
+        return false; /* the port of the cluster bus */
+    return tcp_listens_at(world, id, port);
+}
+
+static uint32_t listener_at(const struct world *world, const struct shell_host *host, uint64_t port)
+{
+    if (host->part != 0 && probe_listens(world, host->part, port))
+        return host->part;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
+        if (lives_on(world, id, host->machine) && probe_listens(world, id, port)) {
+            /* Each of two parts of one kind on a machine has the port: a name means its own. */
+            bool twin = host->part != 0 &&
+                        component_at(world, id)->kind == component_at(world, host->part)->kind &&
+                        component_port(world, host->part) == port;
+            return twin ? 0 : id;
+        }
+    return 0;
+}
+
+enum probe_end probe_connect(struct probe *probe, uint32_t from, const struct shell_host *host,
+                             uint64_t port, uint64_t patience_ns, uint32_t *listener)
+{
+    const struct world *world = probe->world;
+    uint64_t retries = parameter_get(world, from, MACHINE_TCP_SYN_RETRIES), waited_ns = 0;
+    uint64_t linear = parameter_get(world, from, MACHINE_TCP_SYN_LINEAR_TIMEOUTS);
+    enum probe_end end = PROBE_TIMED_OUT;
+    *listener = host->machine != 0 ? listener_at(world, host, port) : 0;
+    for (uint64_t i = 0; i <= retries + linear && end == PROBE_TIMED_OUT; i++) {
+        uint64_t round_ns, doubled = i > linear ? i - linear : 0;
+        end = probe_echo(probe, from, host->machine, &round_ns);
+        if (end == PROBE_OPEN && *listener != 0 && tcp_listens_at(world, *listener, port) &&
+            tcp_accept_queue_is_full(world, *listener))
+            end = PROBE_TIMED_OUT;
+        else if (end == PROBE_OPEN && *listener == 0 && port != 22 && port != TCP_EXPORTER_PORT)
+            end = PROBE_REFUSED;
+        waited_ns += end == PROBE_NO_ROUTE    ? ARP_NS
+                     : end != PROBE_TIMED_OUT ? round_ns
+                     : doubled < 7            ? SECOND_NS << doubled
+                                              : 120 * SECOND_NS;
+    }
+    probe->took_ns += waited_ns < patience_ns ? waited_ns : patience_ns;
+    return waited_ns < patience_ns ? end : PROBE_TIMED_OUT;
+}
+
+const char *probe_reason(enum probe_end end)
+{
+    return end == PROBE_REFUSED    ? "Connection refused"
+           : end == PROBE_NO_ROUTE ? "No route to host"
+                                   : "Connection timed out";
+}

@@ -1,0 +1,208 @@
+/* ps of procps 4.0: its usual formats, -o, -p, -C and --sort. */
+#include "sim/shell_tools/internal.h"
+
+/* What the words ask for. */
+struct listing {
+    char columns[160];
+    const char *pids, *names; /* lists with commas; NULL: any */
+    struct process_order order;
+    bool all, bsd, user, full, headless;
+};
+
+/* clang-format off */
+enum column { PID, PPID, USER, UID, CPU, C, MEM, VSZ, RSS, TTY, STAT, START, STIME, TIME, BSDTIME,
+              ETIME, COMM, UCMD, ARGS, CMD, COLUMNS };
+/* clang-format on */
+static const struct {
+    const char *names, *head, *format;
+} columns[COLUMNS] = {{"pid", "PID", "{7}"},
+                      {"ppid", "PPID", "{7}"},
+                      {"user euser", "USER", "{-8}"},
+                      {"uid_hack", "UID", "{-8}"},
+                      {"%cpu pcpu", "%CPU", "{4.1}"},
+                      {"c", "C", "{2}"},
+                      {"%mem pmem", "%MEM", "{4.1}"},
+                      {"vsz vsize", "VSZ", "{6}"},
+                      {"rss rsz", "RSS", "{5}"},
+                      {"tty tname tt", "TTY", "{-8}"},
+                      {"stat", "STAT", "{-4}"},
+                      {"start_time bsdstart", "START", "{5}"},
+                      {"stime", "STIME", "{5}"},
+                      {"time cputime", "TIME", "{8}"},
+                      {"bsdtime", "TIME", "{6}"},
+                      {"etime", "ELAPSED", "{11}"},
+                      {"comm", "COMMAND", "{-15}"},
+                      {"ucmd", "CMD", "{-15}"},
+                      {"args command", "COMMAND", "{-27}"},
+                      {"cmd", "CMD", "{-27}"}};
+
+/* The next word of a list with commas; false at its end. */
+static bool item_next(const char **list, char *word, size_t room)
+{
+    size_t bytes = strcspn(*list, ",");
+    struct text text = {.at = word, .bytes = room};
+    if (**list == 0)
+        return false;
+    text_clear(&text);
+    text_add_bytes(&text, *list, bytes);
+    *list += bytes + ((*list)[bytes] == ',');
+    return true;
+}
+
+/* `pid=` is the column without its head. */
+static enum column column_of(char *name)
+{
+    unsigned i = 0;
+    name[strcspn(name, "=")] = 0;
+    while (i < COLUMNS && !shell_among(name, columns[i].names))
+        i++;
+    return (enum column)i;
+}
+
+static void cell_add(const struct shell_run *run, const struct process *p, enum column column)
+{
+    uint64_t seconds =
+        (column == ETIME ? run->world->now_ns - p->started_ns : p->cpu_ns) / SECOND_NS;
+    char clock[32];
+    if (column == START || column == STIME)
+        shell_date(&TEXT(clock), "%H:%M", p->started_ns);
+    else if (column == BSDTIME || (column == ETIME && seconds < 3600))
+        SAY(&TEXT(clock), column == ETIME ? "{02}:{02}" : "{}:{02}", N(seconds / 60),
+            N(seconds % 60));
+    else
+        SAY(&TEXT(clock), "{02}:{02}:{02}", N(seconds / 3600), N(seconds / 60 % 60),
+            N(seconds % 60));
+    const struct shell_cell cells[COLUMNS] = {N(p->pid),
+                                              N(p->parent),
+                                              W(p->user),
+                                              W(p->user),
+                                              N(p->life_tenths),
+                                              N(p->life_tenths / 10),
+                                              N(shell_memory_tenths(run, p)),
+                                              N(p->virtual_kib),
+                                              N(p->kib),
+                                              W(p->terminal ? "pts/0" : "?"),
+                                              W(p->state),
+                                              W(clock),
+                                              W(clock),
+                                              W(clock),
+                                              W(clock),
+                                              W(clock),
+                                              W(p->name),
+                                              W(p->name),
+                                              W(p->line),
+                                              W(p->line)};
+    shell_say(run->text, columns[column].format, &cells[column]);
+}
+
+/* Of the heads with NULL. */
+static void row_add(const struct shell_run *run, const char *list, const struct process *process)
+{
+    struct text *text = run->text;
+    for (char name[24]; item_next(&list, name, sizeof name);) {
+        enum column column = column_of(name);
+        if (process != NULL)
+            cell_add(run, process, column);
+        else
+            SAY(text, columns[column].format, W(columns[column].head));
+        text_add_char(text, ' ');
+    }
+    while (!text->cut && text->at[text->used - 1] == ' ')
+        text->at[--text->used] = 0;
+    text_add_char(text, '\n');
+}
+
+static bool order_read(const char *word, struct process_order *order)
+{
+    char name[24] = "";
+    order->falling = *word == '-';
+    word += *word == '-' || *word == '+';
+    item_next(&word, name, sizeof name);
+    enum column column = column_of(name);
+    order->by = column == CPU || column == C                      ? BY_LIFE_CPU
+                : column == MEM || column == RSS || column == VSZ ? BY_MEMORY
+                : column == TIME                                  ? BY_TIME
+                : column == START || column == STIME              ? BY_START
+                                                                  : BY_PID;
+    return order->by != BY_PID || column == PID;
+}
+
+/* One word of letters, with or without a dash.  *i moves on when a letter takes the next word. */
+static bool letters_read(const struct command *words, unsigned *i, struct listing *listing)
+{
+    const char *at = command_word(words, *i);
+    bool bsd = *at != '-' || strchr(at, 'x') != NULL;
+    listing->bsd |= bsd;
+    for (at += *at == '-'; *at != 0 && !strchr("opC", *at); at++) {
+        if (!strchr("aAexufwwH", *at))
+            return false;
+        listing->all |= strchr("Aex", *at) != NULL;
+        listing->user |= *at == 'u';
+        listing->full |= *at == 'f' && !bsd;
+    }
+    if (*at == 0)
+        return true;
+    const char *value = at[1] != 0 ? at + 1 : command_word(words, ++*i);
+    size_t used = strlen(listing->columns);
+    if (*at != 'o')
+        *(*at == 'p' ? &listing->pids : &listing->names) = value;
+    else if (used + strlen(value) + 2 > sizeof listing->columns)
+        return false;
+    else
+        SAY((&(struct text){.at = listing->columns + used,
+                            .bytes = sizeof listing->columns - used}),
+            used != 0 ? ",{}" : "{}", W(value));
+    return *value != 0;
+}
+
+static bool listing_read(const struct command *words, struct listing *listing)
+{
+    for (unsigned i = 1; i < words->count; i++) {
+        const char *word = command_word(words, i);
+        if (strncmp(word, "--sort", 6) == 0) {
+            if (!order_read(word[6] == '=' ? word + 7 : command_word(words, ++i), &listing->order))
+                return false;
+        } else if (shell_among(word, "--no-headers --no-heading")) {
+            listing->headless = true;
+        } else if (!letters_read(words, &i, listing)) {
+            return false;
+        }
+    }
+    const char *list = listing->columns;
+    listing->headless |= *list != 0 && list[strlen(list) - 1] == '=';
+    for (char name[24]; item_next(&list, name, sizeof name);)
+        if (column_of(name) == COLUMNS)
+            return false;
+    return true;
+}
+
+static bool is_listed(const char *list, const char *word)
+{
+    for (char one[NAME_BYTES]; list != NULL && item_next(&list, one, sizeof one);)
+        if (is_word(one, word))
+            return true;
+    return false;
+}
+
+bool shell_ps(const struct shell_run *run)
+{
+    struct listing listing = {0};
+    if (!listing_read(run->words, &listing))
+        return false;
+    const char *list = listing.columns[0] ? listing.columns
+                       : listing.user
+                           ? "user,pid,%cpu,%mem,vsz,rss,tty,stat,start_time,bsdtime,args"
+                       : listing.full ? "uid_hack,pid,ppid,c,stime,tty,time,cmd"
+                       : listing.bsd  ? "pid,tty,stat,bsdtime,args"
+                                      : "pid,tty,time,ucmd";
+    if (!listing.headless)
+        row_add(run, list, NULL);
+    for (struct process process = {0}; shell_process_after(run, listing.order, &process);) {
+        char pid[16];
+        text_add_u64(&TEXT(pid), process.pid);
+        if (listing.all || is_listed(listing.pids, pid) || is_listed(listing.names, process.name) ||
+            (!listing.pids && !listing.names && process.terminal))
+            row_add(run, list, &process);
+    }
+    return true;
+}

@@ -1,0 +1,169 @@
+/* How much of a machine is in use: free and vmstat of procps 4.0, df, and iostat of sysstat 12. */
+#include "sim/shell_tools/internal.h"
+
+#include "sim/machine/cpu_use.h"
+
+/* The page cache keeps what was read or written, as far as the processes leave room. */
+struct ram shell_ram(const struct world *world, uint32_t machine)
+{
+    struct ram ram = {.total = parameter_get(world, machine, MACHINE_RAM),
+                      .used = memory_used(world, machine)};
+    if (ram.used > ram.total)
+        ram.used = ram.total;
+    /* Fixed sizes never fill the machine: it is full only when the simulated memory is. */
+    uint64_t fixed = shell_fixed_memory(world, machine), half = (ram.total - ram.used) / 2;
+    ram.used += fixed < half ? fixed : half;
+    for (uint32_t file = 0; (file = file_next(world, machine, file)) != 0;)
+        ram.cache += file_at(world, file)->length - file_cold(world, file);
+    if (ram.cache > ram.total - ram.used)
+        ram.cache = ram.total - ram.used;
+    ram.free = ram.total - ram.used - ram.cache;
+    return ram;
+}
+
+/* What the processes got is theirs; what something else on the host took is stolen. */
+struct cpu_shares shell_cpu(const struct world *world, uint32_t machine)
+{
+    uint64_t cores = parameter_get(world, machine, MACHINE_CORES);
+    uint64_t all = machine_cpu(world, machine) * 10 / PERCENT_ONE, user = 0;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
+        if (lives_on(world, id, machine) && component_at(world, id)->up)
+            user += process_cpu(world, id) / (PERCENT_ONE / 10);
+    user = state_of(world, machine)->cpu.burnt != 0 && user / cores < all ? user / cores : all;
+    return (struct cpu_shares){user, all - user, 1000 - all};
+}
+
+bool shell_free(const struct shell_run *run)
+{
+    const struct ram ram = shell_ram(run->world, run->machine);
+    const uint64_t cells[2][6] = {
+        {ram.total, ram.used, ram.free, 0, ram.cache, ram.total - ram.used}, {0, 0, 0}};
+    struct shell_options options;
+    if (!shell_options_read(run->words, "kmgh", "human=h", &options) || options.count != 0)
+        return false;
+    unsigned shift = options.of['g'] ? 30 : options.of['m'] ? 20 : 10;
+    text_add(run->text, "               total        used        free      shared  buff/cache   "
+                        "available\n");
+    for (unsigned row = 0; row < 2; row++) {
+        text_add(run->text, row == 0 ? "Mem:    " : "Swap:   ");
+        for (unsigned i = 0; i < (row == 0 ? 6u : 3u); i++)
+            if (options.of['h'])
+                shell_size(run->text, 12, cells[row][i], false, "i");
+            else
+                SAY(run->text, "{12}", N(cells[row][i] >> shift));
+        text_add_char(run->text, '\n');
+    }
+    return true;
+}
+
+bool shell_df(const struct shell_run *run)
+{
+    uint64_t size = parameter_get(run->world, run->machine, MACHINE_DISK_SIZE);
+    uint64_t used = state_of(run->world, run->machine)->disk_used;
+    uint64_t left = size > used ? size - used : 0;
+    struct shell_options options;
+    if (!shell_options_read(run->words, "hk", "", &options))
+        return false;
+    if (options.of['h']) {
+        text_add(run->text, "Filesystem      Size  Used Avail Use% Mounted on\n/dev/vda1     ");
+        shell_size(run->text, 6, size, true, "");
+        shell_size(run->text, 6, used, true, "");
+        shell_size(run->text, 6, left, true, "");
+    } else {
+        SAY(run->text,
+            "Filesystem      1K-blocks       Used  Available Use% Mounted on\n/dev/vda1      {10} "
+            "{10} {10}",
+            N(size >> 10), N((used + 1023) >> 10), N(left >> 10));
+    }
+    SAY(run->text, "{4}% /\n",
+        N(used + left == 0 ? 0
+                           : (used / 1024 * 100 + (used + left) / 1024 - 1) /
+                                 ((used + left) / 1024 + (used + left < 1024))));
+    return true;
+}
+
+/* [INTERVAL [COUNT]]: the lab answers at one instant, so there is one report, of the last second.
+ */
+static bool are_intervals(const struct shell_options *options)
+{
+    uint64_t number;
+    for (unsigned i = 0; i < options->count; i++)
+        if (i > 1 || !shell_number(options->rest[i], UINT32_MAX, &number))
+            return false;
+    return true;
+}
+
+/* Interrupts and context switches are not simulated. */
+bool shell_vmstat(const struct shell_run *run)
+{
+    const struct machine_state *state = state_of(run->world, run->machine);
+    const struct ram ram = shell_ram(run->world, run->machine);
+    const struct cpu_shares cpu = shell_cpu(run->world, run->machine);
+    const struct disk_tally disk = disk_last_second(run->world, run->machine);
+    struct shell_options options;
+    if (!shell_options_read(run->words, "w", "", &options) || !are_intervals(&options))
+        return false;
+    SAY(run->text,
+        "procs -----------memory---------- ---swap-- -----io---- -system-- ------cpu-----\n"
+        " r  b   swpd   free   buff  cache   si   so    bi    bo   in   cs us sy id wa st\n"
+        "{2} {2}      0 {6}      0 {6}    0    0 {5} {5}    0    0 {2}  0 {2}  0 {2}\n",
+        N(state->cpu.load.active), N(state->disk.requests.count + state->disk.commits.syncs.count),
+        N(ram.free >> 10), N(ram.cache >> 10), N(disk.read.bytes >> 10),
+        N(disk.written.bytes >> 10), N((cpu.user + 5) / 10), N((cpu.idle + 4) / 10),
+        N((cpu.stolen + 5) / 10));
+    return true;
+}
+
+static void moves_add(struct text *text, const struct disk_moves *moves)
+{
+    uint64_t each = moves->operations != 0 ? moves->operations : 1;
+    SAY(text, " {7.2} {9.2}     0.00   0.00 {7.2} {8.2}", N(moves->operations * 100),
+        N(moves->bytes * 100 / 1024), N(moves->time_ns / each / (10 * US_NS)),
+        N(moves->bytes * 100 / 1024 / each));
+}
+
+static void extended_add(const struct world *world, uint32_t machine, struct text *text)
+{
+    const struct disk_tally last = disk_last_second(world, machine);
+    uint64_t busy = meter_last_second(&state_of(world, machine)->disk.meter, world->now_ns);
+    uint64_t flush_ns = parameter_get(world, machine, MACHINE_FSYNC) *
+                        parameter_get(world, machine, MACHINE_FLUSH) /
+                        parameter_get(world, machine, MACHINE_DISK_SPEED);
+    text_add(text, "Device            r/s     rkB/s   rrqm/s  %rrqm r_await rareq-sz     w/s     "
+                   "wkB/s   wrqm/s  %wrqm w_await wareq-sz     d/s     dkB/s   drqm/s  %drqm "
+                   "d_await dareq-sz     f/s f_await  aqu-sz  %util\nvda          ");
+    moves_add(text, &last.read);
+    moves_add(text, &last.written);
+    moves_add(text, &(struct disk_moves){0});
+    SAY(text, " {7.2} {7.2} {7.2} {6.2}\n", N(last.flushes * 100),
+        N(last.flushes != 0 ? flush_ns / (10 * US_NS) : 0),
+        N((last.read.time_ns + last.written.time_ns) / (10 * MS_NS)), N(busy * 100 / PERCENT_ONE));
+}
+
+bool shell_iostat(const struct shell_run *run)
+{
+    const struct world *world = run->world;
+    const struct cpu_shares cpu = shell_cpu(world, run->machine);
+    const struct disk_tally last = disk_last_second(world, run->machine);
+    struct shell_options options;
+    if (!shell_options_read(run->words, "xdkyz", "", &options) || !are_intervals(&options))
+        return false;
+    SAY(run->text, "Linux 6.1.0 ({}) ", W(component_at(world, run->machine)->name));
+    shell_date(run->text, "\t%m/%d/%Y \t_x86_64_\t", world->now_ns);
+    SAY(run->text, "({} CPU)\n\n", N(parameter_get(world, run->machine, MACHINE_CORES)));
+    if (!options.of['d'])
+        SAY(run->text,
+            "avg-cpu:  %user   %nice %system %iowait  %steal   %idle\n"
+            "       {8.2}    0.00    0.00    0.00{8.2}{8.2}\n\n",
+            N(cpu.user * 10), N(cpu.stolen * 10), N(cpu.idle * 10));
+    if (options.of['x'])
+        extended_add(world, run->machine, run->text);
+    else
+        SAY(run->text,
+            "Device             tps    kB_read/s    kB_wrtn/s    kB_dscd/s    kB_read    kB_wrtn "
+            "   kB_dscd\nvda           {8.2} {12.2} {12.2}         0.00 {10} {10}          0\n",
+            N((last.read.operations + last.written.operations) * 100),
+            N(last.read.bytes * 100 / 1024), N(last.written.bytes * 100 / 1024),
+            N(last.read.bytes >> 10), N(last.written.bytes >> 10));
+    return true;
+}

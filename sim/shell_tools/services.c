@@ -1,0 +1,475 @@
+/* Services and their logs: systemctl and journalctl of systemd 252. */
+#include "sim/shell_tools/internal.h"
+
+#include "sim/redis/store_state.h"
+
+#define JOURNAL_LINES 200u
+
+/* A machine's first Redis has the unit of Debian's package; every other part has its own name. */
+static const char *unit_of(const struct world *world, uint32_t id)
+{
+    const struct component *part = component_at(world, id);
+    return part->kind == KIND_STORE && shell_service(world, part->machine, "redis-server") == id
+               ? "redis-server"
+               : part->name;
+}
+
+static bool is_packaged(const struct world *world, uint32_t id)
+{
+    return component_at(world, id)->kind == KIND_STORE &&
+           is_word(unit_of(world, id), "redis-server");
+}
+
+#define REDIS_DESCRIPTION "Advanced key-value store"
+
+/* What follows a unit's name where systemd names it with its description. */
+static const char *title_of(const struct world *world, uint32_t id)
+{
+    return is_packaged(world, id) ? " - " REDIS_DESCRIPTION : "";
+}
+
+static void start_line_add(struct text *text, const struct world *world, uint32_t id)
+{
+    const char *file = component_at(world, id)->kind == KIND_STORE
+                           ? parameter_text(world, id, STORE_CONFIG_FILE)
+                           : "";
+    SAY(text, "ExecStart=/usr/bin/{}{}{}", W(component_program(world, id)), W(*file ? " " : ""),
+        W(file));
+    text_add(text, is_packaged(world, id) ? " --supervised systemd --daemonize no" : "");
+}
+
+/* --- the journal ------------------------------------------------------------------------------ */
+
+/* What systemd says of a unit's last start and end, in place of a line of its log. */
+enum { LINE_STARTED = COMPONENT_LOG_LINES, LINE_EXITED, LINE_RESULT };
+
+struct entry {
+    uint64_t time_ns;
+    uint32_t id, line;
+    bool repeats; /* it stands for the repeats of the line, at the time of the last one */
+};
+
+static bool is_before(struct entry a, struct entry b)
+{
+    return a.time_ns != b.time_ns ? a.time_ns < b.time_ns
+           : a.id != b.id         ? a.id < b.id
+           : a.line != b.line     ? a.line < b.line
+                                  : b.repeats;
+}
+
+static bool has_failed(const struct component *part)
+{
+    return !part->restart.by_hand && part->restart.exited != 1;
+}
+
+static void manager_add(struct text *text, const struct world *world, uint32_t id, uint32_t line)
+{
+    const struct component *part = component_at(world, id);
+    unsigned exited = part->restart.exited;
+    if (line == LINE_STARTED)
+        SAY(text, "systemd[1]: Started {}.service{}.\n", W(unit_of(world, id)),
+            W(title_of(world, id)));
+    else if (!has_failed(part))
+        SAY(text, "systemd[1]: {}.service: Deactivated successfully.\n", W(unit_of(world, id)));
+    else if (line == LINE_RESULT)
+        SAY(text, "systemd[1]: {}.service: Failed with result '{}'.\n", W(unit_of(world, id)),
+            W(exited != 0 ? "exit-code" : "signal"));
+    else
+        SAY(text, "systemd[1]: {}.service: Main process exited, code={}, status={}/{}\n",
+            W(unit_of(world, id)), W(exited != 0 ? "exited" : "killed"),
+            N(exited != 0 ? exited - 1 : 9),
+            W(exited == 0   ? "KILL"
+              : exited == 2 ? "FAILURE"
+                            : "n/a"));
+}
+
+static void entry_add(const struct shell_run *run, struct entry entry)
+{
+    const struct world *world = run->world;
+    struct log_line line;
+    shell_date(run->text, "%b %d %H:%M:%S ", entry.time_ns);
+    SAY(run->text, "{} ", W(component_at(world, run->machine)->name));
+    if (!component_log_line(world, entry.id, entry.line, &line)) {
+        manager_add(run->text, world, entry.id, entry.line);
+        return;
+    }
+    const char *suffix = strstr(line.words, ".service: ");
+    if (suffix != NULL && strncmp(line.words, "systemd[1]: ", 12) == 0) {
+        SAY(run->text, "systemd[1]: {}{}\n", W(unit_of(world, entry.id)), W(suffix));
+        return;
+    }
+    if (entry.id == run->machine)
+        text_add(run->text, "kernel: ");
+    else if (strncmp(line.words, "systemd[1]: ", 12) != 0)
+        SAY(run->text, "{}[{}]: ", W(component_program(world, entry.id)),
+            N(shell_pid_at(world, entry.id, entry.time_ns)));
+    if (entry.repeats && line.again > 1)
+        SAY(run->text, "message repeated {} times: [ {}]\n", N(line.again), W(line.words));
+    else
+        SAY(run->text, "{}\n", W(line.words));
+}
+
+struct wanted {
+    uint64_t since_ns;
+    bool urgent; /* -p warning or worse: what a service prints is info, whatever it says */
+};
+
+/* `last` has the newest first, and room for one more than `most`.  Returns the new count. */
+static size_t entry_keep(struct entry *last, size_t count, uint64_t most, struct entry entry)
+{
+    size_t at = count;
+    for (; at > 0 && is_before(last[at - 1], entry); at--)
+        last[at] = last[at - 1];
+    last[at] = entry;
+    return count + (count < most);
+}
+
+/* The last lines of one part, or with 0 of all on the machine.  Returns how many. */
+static size_t journal_add(const struct shell_run *run, uint32_t only, uint64_t most,
+                          struct wanted wanted)
+{
+    struct entry last[JOURNAL_LINES + 1]; /* the newest first */
+    struct log_line line;
+    size_t count = 0;
+    most = most < JOURNAL_LINES ? most : JOURNAL_LINES;
+    for (uint32_t id = 0; (id = component_next(run->world, id, KIND_NONE)) != 0;) {
+        if (only != 0 ? id != only : component_at(run->world, id)->machine != run->machine)
+            continue;
+        for (uint32_t i = 0; component_log_line(run->world, id, i / 2, &line); i++) {
+            const struct entry entry = {i % 2 ? line.last_ns : line.time_ns, id, i / 2, i % 2};
+            if ((entry.repeats && line.again == 0) || entry.time_ns < wanted.since_ns ||
+                (wanted.urgent && id != run->machine &&
+                 !strstr(line.words, ".service: Start request")))
+                continue;
+            count = entry_keep(last, count, most, entry);
+        }
+        const struct component *part = component_at(run->world, id);
+        if (wanted.urgent || part->life == 0 || !lives_on(run->world, id, run->machine))
+            continue;
+        uint32_t end = part->up ? LINE_STARTED : has_failed(part) ? LINE_RESULT : LINE_EXITED;
+        for (uint32_t i = LINE_STARTED; i <= end; i++) {
+            uint64_t at_ns = i == LINE_STARTED ? part->restart.started_ns : part->stopped_ns;
+            if (at_ns >= wanted.since_ns)
+                count = entry_keep(last, count, most, (struct entry){at_ns, id, i, false});
+        }
+    }
+    for (size_t i = count; i > 0; i--)
+        entry_add(run, last[i - 1]);
+    return count;
+}
+
+/* systemd.time(7): "10 min ago", "-1h", "today", "00:04", "2026-01-01 00:04:30". */
+static bool since_read(const char *words, uint64_t now_ns, uint64_t *since_ns)
+{
+    const uint64_t day_ns = 86400 * SECOND_NS;
+    const char *clock = strchr(words, ':') && strchr(words, ' ') ? strchr(words, ' ') + 1 : words;
+    char word[24];
+    uint64_t number;
+    *since_ns = is_word(words, "yesterday") ? 0 : now_ns / day_ns * day_ns;
+    if (shell_among(words, "today yesterday"))
+        return true;
+    for (uint64_t unit_s = 3600; strchr(words, ':') && unit_s != 0; unit_s /= 60) {
+        text_add_bytes(&TEXT(word), clock, strcspn(clock, ":"));
+        if (!shell_number(word, 59, &number))
+            return false;
+        *since_ns += number * unit_s * SECOND_NS;
+        if (*(clock += strcspn(clock, ":")) == 0)
+            return true;
+        clock++;
+    }
+    const char *at = words + (*words == '-');
+    size_t digits = strspn(at, "0123456789");
+    text_add_bytes(&TEXT(word), at, digits);
+    if (!shell_number(word, 100000, &number))
+        return false;
+    at += digits + (at[digits] == ' ');
+    text_add_bytes(&TEXT(word), at, strcspn(at, " "));
+    uint64_t unit_s = shell_among(word, "s sec second seconds")   ? 1
+                      : shell_among(word, "m min minute minutes") ? 60
+                      : shell_among(word, "h hr hour hours")      ? 3600
+                      : shell_among(word, "d day days")           ? 86400
+                                                                  : 0;
+    uint64_t back_ns = number * unit_s * SECOND_NS;
+    *since_ns = back_ns < now_ns ? now_ns - back_ns : 0;
+    return unit_s != 0 && is_word(at + strcspn(at, " "), *words == '-' ? "" : " ago");
+}
+
+bool shell_journalctl(const struct shell_run *run)
+{
+    struct shell_options options;
+    if (!shell_options_read(run->words, "u:n:S:p:fexkblP",
+                            "since=S priority=p unit=u lines=n follow=f no-pager=P dmesg=k",
+                            &options) ||
+        options.count != 0)
+        return false;
+    uint64_t lines = options.of['f'] ? 10 : JOURNAL_LINES;
+    uint32_t only = options.of['u']   ? shell_service(run->world, run->machine, options.of['u'])
+                    : options.of['k'] ? run->machine
+                                      : 0;
+    if (!shell_number(options.of['n'], UINT32_MAX, &lines))
+        return false;
+    struct wanted wanted = {0, options.of['p'] && !shell_among(options.of['p'], "info debug 6 7")};
+    if (options.of['S'] && !since_read(options.of['S'], run->world->now_ns, &wanted.since_ns))
+        SAY(run->text, "Failed to parse timestamp: {}\n", W(options.of['S']));
+    else if (only == run->machine && !wanted.urgent && !options.of['n'] &&
+             wanted.since_ns <= booted_ns(run->world, only)) {
+        shell_boot_journal(run, wanted.since_ns);
+        journal_add(run, only, lines, (struct wanted){booted_ns(run->world, only), false});
+    } else if ((options.of['u'] && only == 0) || journal_add(run, only, lines, wanted) == 0)
+        text_add(run->text, "-- No entries --\n");
+    return true;
+}
+
+/* --- systemctl -------------------------------------------------------------------------------- */
+
+enum unit_state { SERVICE_RUNS, SERVICE_WAITS, SERVICE_FAILED, SERVICE_DEAD };
+static const struct {
+    const char *sign, *active, *detail;
+} states[] = {{"●", "active", " (running)"},
+              {"●", "activating", " (auto-restart)"},
+              {"×", "failed", ""},
+              {"○", "inactive", " (dead)"}};
+
+static enum unit_state unit_state(const struct world *world, uint32_t id)
+{
+    const struct component *part = component_at(world, id);
+    return part->up                                             ? SERVICE_RUNS
+           : restart_is_waiting(world, id)                      ? SERVICE_WAITS
+           : part->restart.by_hand || part->restart.exited == 1 ? SERVICE_DEAD
+           : part->life == 0                                    ? SERVICE_DEAD
+                                                                : SERVICE_FAILED;
+}
+
+static void since_add(struct text *text, const char *label, uint64_t since_ns, uint64_t now_ns)
+{
+    uint64_t ms = (now_ns - since_ns) / MS_NS, seconds = ms / 1000;
+    text_add(text, label);
+    shell_date(text, " %a %Y-%m-%d %H:%M:%S UTC; ", since_ns);
+    if (seconds >= 3600)
+        SAY(text, seconds >= 6 * 3600ull ? "{}h" : "{}h {}min", N(seconds / 3600),
+            N(seconds / 60 % 60));
+    else if (seconds >= 60)
+        SAY(text, seconds >= 300 ? "{}min" : "{}min {}s", N(seconds / 60), N(seconds % 60));
+    else
+        SAY(text, seconds != 0 ? "{}s" : "{}ms", N(seconds != 0 ? seconds : ms));
+    text_add(text, " ago\n");
+}
+
+/* format_timespan to the millisecond: 12ms, 1.500s, 2min 3.004s, 1h 2min 3s. */
+static void span_add(struct text *text, const char *label, uint64_t ns)
+{
+    uint64_t ms = ns / MS_NS, rest_ms = ms % 60000;
+    text_add(text, label);
+    if (ms >= 3600000)
+        SAY(text, " {}h", N(ms / 3600000));
+    if (ms / 60000 % 60 != 0)
+        SAY(text, " {}min", N(ms / 60000 % 60));
+    if (rest_ms >= 1000)
+        SAY(text, rest_ms % 1000 != 0 ? " {}.{03}s" : " {}s", N(rest_ms / 1000), N(rest_ms % 1000));
+    else if (rest_ms != 0 || ms == 0)
+        SAY(text, ms != 0 ? " {}ms" : " {}", N(rest_ms));
+    text_add_char(text, '\n');
+}
+
+static void end_add(struct text *text, unsigned exited, enum unit_state state)
+{
+    if (exited != 0)
+        SAY(text, "(code=exited, status={}{})\n", N(exited - 1),
+            W(exited == 1   ? "/SUCCESS"
+              : exited == 2 ? "/FAILURE"
+                            : ""));
+    else
+        SAY(text, "(code=killed, signal={})\n", W(state == SERVICE_DEAD ? "TERM" : "KILL"));
+}
+
+/* Redis 7.0 has five threads; the other units have no TasksAccounting.  The limit is 15% of
+ * kernel.threads-max, which allows one thread for each 128 KiB of memory. */
+static void running_add(const struct shell_run *run, uint32_t id)
+{
+    struct process process;
+    shell_part_process(run->world, id, &process);
+    unsigned power = process.kib >= MIB ? 2 : process.kib >= 1024 ? 1 : 0;
+    SAY(run->text, "   Main PID: {} ({})\n", N(process.pid), W(process.name));
+    if (is_packaged(run->world, id))
+        SAY(run->text, "     Status: \"{}\"\n      Tasks: 5 (limit: {})\n",
+            W(store_at(run->world, id)->loading != LOADING_NO ? "Redis is loading..."
+                                                              : "Ready to accept connections"),
+            N((parameter_get(run->world, run->machine, MACHINE_RAM) >> 17) * 15 / 100));
+    SAY(run->text, "     Memory: {.1}{}\n", N(process.kib * 10 >> 10 * power),
+        W(power == 2   ? "G"
+          : power == 1 ? "M"
+                       : "K"));
+    span_add(run->text, "        CPU:", process.cpu_ns);
+    SAY(run->text,
+        strchr(process.line, ' ')
+            ? "     CGroup: /system.slice/{}.service\n             └─{} \"{}\"\n"
+            : "     CGroup: /system.slice/{}.service\n             └─{} {}\n",
+        W(unit_of(run->world, id)), N(process.pid), W(process.line));
+}
+
+/* print_status_info of systemctl-show.c */
+static void status_add(const struct shell_run *run, uint32_t id)
+{
+    const struct world *world = run->world;
+    const struct component *part = component_at(world, id);
+    enum unit_state state = unit_state(world, id);
+    unsigned exited = part->restart.exited;
+    SAY(run->text,
+        "{} {}.service{}\n"
+        "     Loaded: loaded (/{}/systemd/system/{}.service; enabled; preset: enabled)\n"
+        "     Active: {}{}",
+        W(states[state].sign), W(unit_of(world, id)), W(title_of(world, id)),
+        W(is_packaged(world, id) ? "lib" : "etc"), W(unit_of(world, id)), W(states[state].active),
+        W(states[state].detail));
+    if (part->life == 0) { /* it never ran */
+        text_add_char(run->text, '\n');
+        return;
+    }
+    if ((state == SERVICE_WAITS || state == SERVICE_FAILED) && exited != 1)
+        SAY(run->text, " (Result: {})", W(exited != 0 ? "exit-code" : "signal"));
+    since_add(run->text, " since", part->up ? part->restart.started_ns : part->stopped_ns,
+              world->now_ns);
+    if (is_packaged(world, id))
+        text_add(run->text, "       Docs: http://redis.io/documentation,\n"
+                            "             man:redis-server(1)\n");
+    if (part->up) {
+        running_add(run, id);
+    } else {
+        if (state != SERVICE_WAITS && part->stopped_ns >= part->restart.started_ns)
+            span_add(run->text, "   Duration:", part->stopped_ns - part->restart.started_ns);
+        SAY(run->text, "    Process: {} ", N(component_pid(world, id)));
+        start_line_add(run->text, world, id);
+        text_add_char(run->text, ' ');
+        end_add(run->text, exited, state);
+        SAY(run->text, "   Main PID: {} ", N(component_pid(world, id)));
+        end_add(run->text, exited, state);
+        span_add(run->text, "        CPU:", part->cpu_ns);
+    }
+    text_add_char(run->text, '\n');
+    journal_add(run, id, 10, (struct wanted){0});
+}
+
+/* With the settings of its restarts as they are now. */
+static void unit_file_add(const struct shell_run *run, uint32_t id)
+{
+    static const char *const keys[] = {[RESTART_WHEN] = "Restart=", [RESTART_SEC] = "RestartSec="};
+    const struct world *world = run->world;
+    const struct kind *kind = component_kind(world, id);
+    int first = parameter_find(kind, "restart");
+    bool packaged = is_packaged(world, id);
+    if (packaged)
+        text_add(run->text, "# /lib/systemd/system/redis-server.service\n[Unit]\n"
+                            "Description=" REDIS_DESCRIPTION "\nAfter=network.target\n"
+                            "Documentation=http://redis.io/documentation, man:redis-server(1)\n\n"
+                            "[Service]\nType=notify\n");
+    else
+        SAY(run->text, "# /etc/systemd/system/{}.service\n[Service]\n", W(unit_of(world, id)));
+    start_line_add(run->text, world, id);
+    text_add_char(run->text, '\n');
+    for (unsigned i = 0; first >= 0 && i < sizeof keys / sizeof *keys; i++) {
+        if (keys[i] == NULL)
+            continue;
+        text_add(run->text, keys[i]);
+        parameter_add(run->text, world, &kind->parameters[(unsigned)first + i],
+                      parameter_get(world, id, (unsigned)first + i));
+        text_add_char(run->text, '\n');
+    }
+    text_add(run->text, packaged ? "PIDFile=/run/redis/redis-server.pid\nTimeoutStopSec=0\n"
+                                   "User=redis\nGroup=redis\nLimitNOFILE=65535\n"
+                                 : "TasksAccounting=no\n");
+    text_add(run->text, "\n[Install]\nWantedBy=multi-user.target\n");
+    text_add(run->text, packaged ? "Alias=redis.service\n" : "");
+}
+
+static void machine_status_add(const struct shell_run *run)
+{
+    const struct world *world = run->world;
+    uint64_t all = 0, failed = 0, running = 0;
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
+        if (lives_on(world, id, run->machine)) {
+            all++;
+            failed += unit_state(world, id) == SERVICE_FAILED;
+            running += component_at(world, id)->up;
+        }
+    SAY(run->text,
+        "● {}\n    State: {}\n    Units: {} loaded (incl. loaded aliases)\n     Jobs: 0 queued\n   "
+        "Failed: {} units\n",
+        W(component_at(world, run->machine)->name), W(failed ? "degraded" : "running"), N(all),
+        N(failed));
+    since_add(run->text, "    Since:", booted_ns(world, run->machine), world->now_ns);
+    text_add(run->text, "  systemd: 252\n   CGroup: /\n           └─system.slice\n");
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
+        if (lives_on(world, id, run->machine) && component_at(world, id)->up) {
+            running--;
+            SAY(run->text, "             {}─{}.service\n             {} └─{} {}\n",
+                W(running ? "├" : "└"), W(unit_of(world, id)), W(running ? "│" : " "),
+                N(component_pid(world, id)), W(component_program(world, id)));
+        }
+}
+
+/* `only`: a state, or NULL. */
+static void units_add(const struct shell_run *run, const char *only, bool all)
+{
+    static const char *const subs[] = {"running", "auto-restart", "failed", "dead"};
+    uint64_t count = 0;
+    SAY(run->text, "  {-24} LOAD   {-10} {-12} DESCRIPTION\n", W("UNIT"), W("ACTIVE"), W("SUB"));
+    for (uint32_t id = 0; (id = component_next(run->world, id, KIND_NONE)) != 0;) {
+        char unit[NAME_BYTES + 8];
+        if (!lives_on(run->world, id, run->machine))
+            continue;
+        enum unit_state state = unit_state(run->world, id);
+        if (only ? !is_word(only, subs[state]) && !is_word(only, states[state].active)
+                 : state == SERVICE_DEAD && !all)
+            continue;
+        SAY(&TEXT(unit), "{}.service", W(unit_of(run->world, id)));
+        SAY(run->text, "{} {-24} loaded {-10} {-12} {}\n", W(state == SERVICE_FAILED ? "●" : " "),
+            W(unit), W(states[state].active), W(subs[state]),
+            W(is_packaged(run->world, id) ? REDIS_DESCRIPTION : unit));
+        count++;
+    }
+    SAY(run->text, "{}{} loaded units listed.\n", W(count ? "\n" : ""), N(count));
+}
+
+bool shell_systemctl(const struct shell_run *run)
+{
+    struct shell_options options;
+    char line[sizeof run->error->arguments[0]];
+    if (!shell_options_read(
+            run->words, "lPFat:S:", "full=l no-pager=P failed=F all=a type=t state=S", &options))
+        return false;
+    if (options.count == 0 || is_word(options.rest[0], "list-units")) {
+        units_add(run, options.of['F'] ? "failed" : options.of['S'], options.of['a'] != NULL);
+        return true;
+    }
+    if (options.count == 1) {
+        if (is_word(options.rest[0], "status"))
+            machine_status_add(run);
+        return is_word(options.rest[0], "status");
+    }
+    const char *verb = options.rest[0];
+    if (shell_among(verb, "start stop restart kill")) {
+        uint32_t id = shell_service(run->world, run->machine, options.rest[1]);
+        SAY(&TEXT(line), "{} {}", W(verb), W(id ? component_at(run->world, id)->name : "NAME"));
+        return error_set(run->error, ERROR_TOOL_ONLY_LOOKS, 0, line);
+    }
+    if (!shell_among(verb, "status cat is-active is-failed"))
+        return false;
+    for (unsigned i = 1; i < options.count; i++) {
+        const char *name = options.rest[i];
+        uint32_t id = shell_service(run->world, run->machine, name);
+        if (is_word(verb, "cat") && id != 0)
+            unit_file_add(run, id);
+        else if (is_word(verb, "cat"))
+            SAY(run->text, "No files found for {}{}.\n", W(name),
+                W(strstr(name, ".service") ? "" : ".service"));
+        else if (!is_word(verb, "status"))
+            SAY(run->text, "{}\n",
+                W(states[id ? unit_state(run->world, id) : SERVICE_DEAD].active));
+        else if (id == 0)
+            SAY(run->text, "Unit {}{} could not be found.\n", W(name),
+                W(strstr(name, ".service") ? "" : ".service"));
+        else
+            status_add(run, id);
+    }
+    return true;
+}

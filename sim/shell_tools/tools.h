@@ -1,0 +1,10 @@
+/* `tell MACHINE WORDS`: the tools of Debian 12.  They read the world and change nothing. */
+#ifndef SIM_SHELL_TOOLS_TOOLS_H
+#define SIM_SHELL_TOOLS_TOOLS_H
+
+#include "sim/engine/world.h"
+
+bool tools_tell(struct world *world, uint32_t machine, const struct command *words,
+                struct text *answer, struct error *error);
+
+#endif

@@ -1,0 +1,182 @@
+/* The sessions of people: one statement each, and then they stay or go. */
+#include "sim/sql/admin_session.h"
+
+#include "sim/sql/sql.h"
+
+#define SOCKET_OF_POSTGRES "\"/var/run/postgresql/.s.PGSQL.5432\""
+
+/* In `persons`, at the place of the session. */
+struct person {
+    uint32_t pid; /* 0: nobody */
+    uint16_t type, table;
+    uint16_t error; /* of the last answer */
+    uint8_t holds;  /* 1: the statement is answered, the transaction open */
+    uint8_t commits;
+};
+
+static struct person *person_at(const struct world *world, uint32_t id, uint32_t session)
+{
+    const struct vector *persons = &sql_of(world, id)->persons;
+    return session < persons->count ? vector_at(&world->region, persons, session) : NULL;
+}
+
+static void leave_soon(struct world *world, uint32_t id, uint32_t session)
+{
+    struct payload payload = {.u32 = {session, person_at(world, id, session)->pid}};
+    world_after(world, 0, id, PERSON_EVENT, &payload);
+}
+
+void person_error_add(struct text *text, const struct world *world, uint32_t id,
+                      enum sql_error error, uint32_t table)
+{
+    enum sql_dialect dialect = sql_dialect_of(world, id);
+    if (dialect != SQL_POSTGRES)
+        text_printf(text, "ERROR %s%s", sql_error_code(dialect, error),
+                    error == SQL_NO_TABLE ? " (42S02): " : " (HY000): ");
+    sql_error_add(text, world, dialect, error, table);
+    text_add_char(text, '\n');
+}
+
+/* SQL_FINE: nobody listens. */
+static void refusal_add(struct text *text, const struct world *world, uint32_t id,
+                        enum sql_error why)
+{
+    enum sql_dialect dialect = sql_dialect_of(world, id);
+    if (dialect == SQL_POSTGRES)
+        text_add(text,
+                 "psql: error: connection to server on socket " SOCKET_OF_POSTGRES " failed: ");
+    if (why == SQL_TOO_MANY || (why != SQL_FINE && dialect == SQL_POSTGRES))
+        person_error_add(text, world, id, why, 0);
+    else if (dialect == SQL_POSTGRES)
+        text_add(text,
+                 "No such file or directory\n"
+                 "\tIs the server running locally and accepting connections on that socket?\n");
+    else
+        text_add(text, dialect == SQL_MYSQL
+                           ? "ERROR 2002 (HY000): Can't connect to local MySQL server through "
+                             "socket '/var/run/mysqld/mysqld.sock' (2)\n"
+                           : "ERROR 2002 (HY000): Can't connect to local server through socket "
+                             "'/run/mysqld/mysqld.sock' (2)\n");
+}
+
+uint32_t person_log_in(struct world *world, uint32_t id, struct text *answer)
+{
+    enum sql_error why = SQL_FINE;
+    uint32_t session = component_at(world, id)->up ? sql_session_open(world, id, 0, &why) : 0;
+    if (session == 0)
+        refusal_add(answer, world, id, why);
+    return session;
+}
+
+static enum trace_id trace_of(unsigned type)
+{
+    return type == SQL_ALTER  ? TRACE_SQL_ALTER
+           : type == SQL_DROP ? TRACE_SQL_DROP
+           : type == SQL_LOCK ? TRACE_SQL_LOCK
+                              : TRACE_SQL_STAYS;
+}
+
+static bool stays(unsigned type)
+{
+    return type != SQL_ALTER && type != SQL_DROP;
+}
+
+/* The default duration is that of a change to the catalog. A longer ALTER has to process the rows,
+ * which MySQL does online unless it is told otherwise. */
+static uint64_t alter_lock_of(const struct sql *db, const struct person_wish *wish)
+{
+    if (db->dialect == SQL_POSTGRES || wish->lock == LOCK_EXCLUSIVE)
+        return 0;
+    return wish->lock != 0 || wish->takes_ns <= PERSON_ALTER_NS ? wish->lock : LOCK_UPGRADABLE;
+}
+
+uint32_t person_begin(struct world *world, uint32_t id, const struct person_wish *wish,
+                      struct text *answer)
+{
+    struct sql *db = sql_of(world, id);
+    uint32_t session = person_log_in(world, id, answer);
+    if (session == 0) {
+        trace(world, id, TRACE_SQL_TURNED_AWAY, 0, 0);
+        return 0;
+    }
+    if (!vector_reach(&world->region, &db->persons, session, sizeof(struct person)))
+        return 0;
+    uint32_t pid = sql_session(world, db, session)->pid;
+    sql_session(world, db, session)->person = session;
+    *person_at(world, id, session) = (struct person){pid, wish->type, wish->table, SQL_FINE, 0, 0};
+    struct message question = sql_message(sql_dialect_of(world, id), (enum sql_type)wish->type);
+    question.flags |= stays(wish->type) ? SQL_BEGINS : 0;
+    question.sql.key = wish->type == SQL_ALTER ? alter_lock_of(db, wish) : wish->key;
+    question.sql.time_ns = wish->takes_ns;
+    question.sql.table = wish->table;
+    trace(world, id, trace_of(wish->type), pid, wish->table);
+    locks_set_timeout(world, id, session, wish->lock_timeout_ns);
+    sql_session_ask(world, id, session, &question);
+    enum sql_error why = (enum sql_error)person_at(world, id, session)->error;
+    const char *const statement[4] = {wish->type == SQL_ALTER  ? "ALTER TABLE"
+                                      : wish->type == SQL_DROP ? "DROP TABLE"
+                                                               : "LOCK TABLE"};
+    if (why == SQL_READ_ONLY && sql_dialect_of(world, id) == SQL_POSTGRES)
+        text_add_template(answer, "ERROR:  cannot execute {0} in a read-only transaction\n",
+                          statement);
+    else if (why != SQL_FINE)
+        person_error_add(answer, world, id, why, wish->table);
+    sql_settle(world, id);
+    return why == SQL_FINE ? pid : 0;
+}
+
+void person_leave(struct world *world, uint32_t id, uint32_t pid)
+{
+    for (uint32_t session = 1; session < sql_of(world, id)->persons.count; session++)
+        if (person_at(world, id, session)->pid == pid)
+            leave_soon(world, id, session);
+}
+
+void person_answered(struct world *world, uint32_t id, uint32_t session,
+                     const struct message *answer)
+{
+    struct person *person = person_at(world, id, session);
+    if (person == NULL || person->pid == 0)
+        return;
+    bool failed = answer->type == SQL_ERROR;
+    person->error = failed ? answer->sql.error : SQL_FINE;
+    person->holds = !failed && !person->commits && stays(person->type);
+    if (failed)
+        trace(world, id,
+              person->error == SQL_LOCK_TIMEOUT ? TRACE_SQL_GIVES_UP : TRACE_SQL_PERSON_FAILS,
+              person->pid, 0);
+    else if (!person->holds)
+        trace(world, id,
+              person->commits             ? TRACE_SQL_LEAVES
+              : person->type == SQL_ALTER ? TRACE_SQL_ALTERED
+                                          : TRACE_SQL_DROPPED,
+              person->pid, 0);
+    if (answer->flags & SQL_FATAL)
+        person->pid = 0;
+    else if (!person->holds)
+        leave_soon(world, id, session);
+}
+
+void person_event(struct world *world, uint32_t id, const struct event *event)
+{
+    uint32_t session = event->payload.u32[0], pid = event->payload.u32[1];
+    struct person *person = person_at(world, id, session);
+    if (person == NULL || person->pid != pid)
+        return;
+    if (sql_session(world, sql_of(world, id), session)->pid != pid) {
+        person->pid = 0; /* it was ended without a word */
+    } else if (person->holds) {
+        const struct message commit = sql_message(sql_dialect_of(world, id), SQL_COMMIT);
+        person->holds = 0;
+        person->commits = 1;
+        sql_session_ask(world, id, session, &commit);
+    } else {
+        person->pid = 0;
+        sql_session_end(world, id, session, SQL_FINE);
+    }
+}
+
+void persons_gone(struct world *world, uint32_t id)
+{
+    vector_clear(&world->region, &sql_of(world, id)->persons);
+}

@@ -1,0 +1,27 @@
+/* `tell DB SQL...`: what an administrator asks with psql or the mysql client, and their answers. */
+#ifndef SIM_SQL_CONSOLE_CONSOLE_H
+#define SIM_SQL_CONSOLE_CONSOLE_H
+
+#include "sim/engine/world.h"
+
+/* kind->tell.  An error of the database is an answer; `error` is for SQL that is not simulated. */
+bool sql_tell(struct world *world, uint32_t id, const struct command *words, struct text *answer,
+              struct error *error);
+
+/* kind->tells. */
+#define POSTGRES_TELLS                                                                             \
+    "SELECT * FROM pg_stat_activity|SELECT * FROM pg_locks|SELECT * FROM pg_stat_replication|"     \
+    "SELECT * FROM pg_replication_slots|"                                                          \
+    "SELECT state, count(*) FROM pg_stat_activity GROUP BY state|"                                 \
+    "SELECT pid, pg_blocking_pids(pid) FROM pg_stat_activity|SELECT count(*) FROM data|"           \
+    "SELECT pg_cancel_backend(PID)|SELECT pg_terminate_backend(PID)|SELECT pg_is_in_recovery()|"   \
+    "SELECT pg_promote()|SELECT pg_create_physical_replication_slot('NAME')|"                      \
+    "SELECT pg_drop_replication_slot('NAME')|SELECT pg_reload_conf()|SHOW ALL|"                    \
+    "SHOW synchronous_commit|ALTER SYSTEM SET lock_timeout = '2s'|CHECKPOINT"
+#define MYSQL_TELLS                                                                                \
+    "SHOW PROCESSLIST|SHOW STATUS|SHOW VARIABLES|SHOW REPLICA STATUS|SET GLOBAL read_only = ON|"   \
+    "SHOW TABLES|SELECT * FROM information_schema.innodb_trx|SELECT count(*) FROM data|KILL ID|"   \
+    "STOP REPLICA SQL_THREAD|START REPLICA|"                                                       \
+    "KILL QUERY ID|SET GLOBAL innodb_lock_wait_timeout = 5"
+
+#endif

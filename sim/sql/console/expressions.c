@@ -1,0 +1,285 @@
+/* The value of an expression for one row, and how values are read, compared and printed. */
+#include "sim/engine/ascii.h"
+#include "sim/sql/console/internal.h"
+
+#define MINUTE_NS (60 * SECOND_NS)
+#define HOUR_NS   (60 * MINUTE_NS)
+
+void datum_put_text(struct datum *datum, const char *words)
+{
+    struct text text = datum_text(datum);
+    if (words != NULL)
+        text_add(&text, words);
+    else
+        datum->type = DATUM_NULL;
+}
+
+static void interval_add(struct text *text, int64_t number)
+{
+    uint64_t ns = number < 0 ? 0 - (uint64_t)number : (uint64_t)number;
+    text_add(text, number < 0 ? "-" : "");
+    text_add_padded(text, ns / HOUR_NS, 2);
+    text_add_char(text, ':');
+    text_add_padded(text, ns % HOUR_NS / MINUTE_NS, 2);
+    text_add_char(text, ':');
+    text_add_padded(text, ns % MINUTE_NS / SECOND_NS, 2);
+    text_add_char(text, '.');
+    text_add_padded(text, ns % SECOND_NS / MS_NS, 3);
+}
+
+static void hex_add(struct text *text, uint32_t number)
+{
+    int shift = 28;
+    while (shift != 0 && number >> shift == 0)
+        shift -= 4;
+    for (; shift >= 0; shift -= 4)
+        text_add_char(text, "0123456789ABCDEF"[number >> shift & 15]);
+}
+
+void datum_add(const struct tell *tell, struct text *text, const struct datum *datum)
+{
+    switch (datum->type) {
+    case DATUM_NULL:
+        text_add(text, tell->mysql ? "NULL" : "");
+        break;
+    case DATUM_TEXT:
+        text_add(text, datum->text);
+        break;
+    case DATUM_NUMBER:
+        text_add_i64(text, datum->number);
+        break;
+    case DATUM_BOOLEAN:
+        text_add_char(text, (tell->mysql ? "01" : "ft")[datum->number != 0]);
+        break;
+    case DATUM_TIME:
+    case DATUM_INTERVAL:
+        interval_add(text, datum->number);
+        break;
+    case DATUM_LSN:
+        hex_add(text, (uint32_t)((uint64_t)datum->number >> 32));
+        text_add_char(text, '/');
+        hex_add(text, (uint32_t)datum->number);
+    }
+}
+
+/* Digits at the beginning, at most 18; returns what follows them, NULL when there are none. */
+static const char *digits_read(const char *words, uint64_t *number)
+{
+    size_t count = strspn(words, "0123456789");
+    *number = 0;
+    if (count == 0 || count > 18)
+        return NULL;
+    for (size_t i = 0; i < count; i++)
+        *number = *number * 10 + (uint64_t)(words[i] - '0');
+    return words + count;
+}
+
+/* 5 seconds, 1min, 00:01:30. */
+static bool interval_read(const char *words, uint64_t *ns)
+{
+    static const struct {
+        const char *names;
+        uint64_t ns;
+    } units[] = {{"ms millisecond milliseconds", MS_NS},
+                 {"s sec secs second seconds", SECOND_NS},
+                 {"m min mins minute minutes", MINUTE_NS},
+                 {"h hour hours", HOUR_NS},
+                 {"d day days", 24 * HOUR_NS}};
+    uint64_t count = 0, part;
+    char name[16];
+    do {
+        if (count > UINT32_MAX || (words = digits_read(words + (*words == ':'), &part)) == NULL)
+            return false;
+        count = count * 60 + part;
+    } while (*words == ':');
+    words += strspn(words, " ");
+    for (size_t i = 0; i < sizeof units / sizeof units[0]; i++)
+        for (const char *names = units[i].names; text_list_next(&names, name, sizeof name);)
+            if (tell_same(name, strlen(name), *words != 0 ? words : "s"))
+                return !__builtin_mul_overflow(count, units[i].ns, ns) && *ns <= INT64_MAX;
+    return false;
+}
+
+bool datum_as(struct datum *datum, enum datum_type type)
+{
+    uint64_t number = 0;
+    const char *words = datum->text;
+    if (datum->type != DATUM_TEXT || type == DATUM_TEXT || type == DATUM_NULL)
+        return true;
+    if (type == DATUM_TIME || type == DATUM_INTERVAL) {
+        if (!interval_read(words, &number))
+            return false;
+    } else if (type == DATUM_BOOLEAN) {
+        number = tell_same("true", 4, words) || tell_same("t", 1, words);
+        if (number == 0 && !tell_same("false", 5, words) && !tell_same("f", 1, words))
+            return false;
+    } else if ((words = digits_read(words, &number)) == NULL || *words != 0) {
+        return false;
+    }
+    datum_put(datum, type, number);
+    return true;
+}
+
+/* NULL is last in PostgreSQL and first in MySQL, whose texts also compare without case. */
+int datum_compare(const struct tell *tell, const struct datum *a, const struct datum *b)
+{
+    if (a->type == DATUM_NULL || b->type == DATUM_NULL)
+        return ((a->type == DATUM_NULL) - (b->type == DATUM_NULL)) * (tell->mysql ? -1 : 1);
+    if (a->type != DATUM_TEXT || b->type != DATUM_TEXT)
+        return (a->number > b->number) - (a->number < b->number);
+    if (!tell->mysql)
+        return strcmp(a->text, b->text);
+    size_t i = 0;
+    while (a->text[i] != 0 && ascii_lower(a->text[i]) == ascii_lower(b->text[i]))
+        i++;
+    return (unsigned char)ascii_lower(a->text[i]) - (unsigned char)ascii_lower(b->text[i]);
+}
+
+bool tell_like(const char *words, const char *pattern, bool any_case)
+{
+    const char *star = NULL, *tried = NULL; /* behind the last %, and what it has taken so far */
+    while (*words != 0) {
+        const char *letter = pattern + (pattern[0] == '\\' && pattern[1] != 0);
+        if (*pattern == '%') {
+            star = ++pattern;
+            tried = words;
+        } else if (*pattern == '_' || *letter == *words ||
+                   (any_case && ascii_lower(*letter) == ascii_lower(*words))) {
+            pattern = letter + 1;
+            words++;
+        } else if (star != NULL) {
+            pattern = star;
+            words = ++tried;
+        } else {
+            return false;
+        }
+    }
+    return pattern[strspn(pattern, "%")] == 0;
+}
+
+/* MySQL takes a text that is no number for 0. */
+static void must_be(struct tell *tell, struct datum *datum, enum datum_type type)
+{
+    static const char *const names[] = {"",          "text",     "integer", "boolean",
+                                        "timestamp", "interval", "pg_lsn"};
+    if (datum_as(datum, type))
+        return;
+    if (!tell->mysql)
+        tell_fail(tell, NULL, "invalid input syntax for type {0}: \"{1}\"", "", names[type],
+                  datum->text);
+    datum_put(datum, type, 0);
+}
+
+static void aggregate_value(struct query *query, const struct node *node, struct datum *datum)
+{
+    const struct group group = query->group;
+    struct datum one;
+    datum_put(datum, node->type == NODE_COUNT ? DATUM_NUMBER : DATUM_NULL, 0);
+    if (node->left == 0 || query->counted) {
+        datum->number = (int64_t)(query->counted ? query->count : group.count);
+        return;
+    }
+    for (uint32_t i = 0; i < group.count; i++) {
+        query->group =
+            *(struct group *)vector_at(&query->tell->world->region, &query->rows, group.first + i);
+        query_value(query, node->left, &one);
+        if (one.type == DATUM_NULL)
+            continue;
+        int order = datum_compare(query->tell, &one, datum);
+        if (node->type == NODE_COUNT)
+            datum->number++;
+        else if (datum->type == DATUM_NULL || (node->type == NODE_MIN && order < 0) ||
+                 (node->type == NODE_MAX && order > 0))
+            *datum = one;
+        else if (node->type == NODE_SUM)
+            datum->number = (int64_t)((uint64_t)datum->number + (uint64_t)one.number);
+    }
+    query->group = group;
+}
+
+static void sum_value(struct tell *tell, bool minus, struct datum *a, struct datum *b)
+{
+    must_be(tell, a, b->type == DATUM_TEXT ? DATUM_NUMBER : b->type);
+    must_be(tell, b, a->type == DATUM_TIME ? DATUM_INTERVAL : a->type);
+    uint64_t left = (uint64_t)a->number, right = (uint64_t)b->number;
+    enum datum_type type = a->type;
+    if (minus && a->type == b->type && (type == DATUM_TIME || type == DATUM_LSN))
+        type = type == DATUM_TIME ? DATUM_INTERVAL : DATUM_NUMBER;
+    datum_put(a, type, minus ? left - right : left + right);
+}
+
+/* The result takes the place of `a`. */
+static void pair_value(struct tell *tell, const struct node *node, struct datum *a, struct datum *b)
+{
+    bool unknown = a->type == DATUM_NULL || b->type == DATUM_NULL;
+    if (node->type == NODE_OR || node->type == NODE_AND) {
+        bool decides = node->type == NODE_OR;
+        bool decided = (a->type != DATUM_NULL && (a->number != 0) == decides) ||
+                       (b->type != DATUM_NULL && (b->number != 0) == decides);
+        datum_put(a, unknown && !decided ? DATUM_NULL : DATUM_BOOLEAN, decided == decides);
+    } else if (unknown) {
+        datum_put(a, DATUM_NULL, 0);
+    } else if (node->type == NODE_LIKE) {
+        char words[TELL_TEXT_BYTES];
+        datum_add(tell, &TEXT_CLEARED(words), a);
+        datum_put(a, DATUM_BOOLEAN, tell_like(words, b->text, tell->mysql || node->number != 0));
+    } else if (node->type == NODE_COMPARE) {
+        must_be(tell, a, b->type);
+        must_be(tell, b, a->type);
+        int order = datum_compare(tell, a, b);
+        datum_put(a, DATUM_BOOLEAN, node->number >> ((order >= 0) + (order > 0)) & 1);
+    } else {
+        sum_value(tell, node->type == NODE_MINUS, a, b);
+    }
+}
+
+static void leaf_value(struct query *query, const struct node *node, struct datum *datum)
+{
+    char name[TELL_NAME_BYTES];
+    if (node->type == NODE_COLUMN) {
+        if (query->group.count != 0)
+            query->view->cell(query->tell, query->group.row, node->number, datum);
+    } else if (node->type == NODE_SETTING) {
+        token_text(&node->token, name, sizeof name);
+        tell_setting(query->tell, name, datum);
+    } else if (node->number != DATUM_NULL) {
+        datum->type = DATUM_TEXT;
+        token_text(&node->token, datum->text, sizeof datum->text);
+        must_be(query->tell, datum, (enum datum_type)node->number);
+    }
+}
+
+void query_value(struct query *query, uint8_t index, struct datum *datum)
+{
+    const struct node *node = &query->nodes[index];
+    datum_put(datum, DATUM_NULL, 0);
+    if (index == 0 || query->tell->failed)
+        return;
+    if (node->type < NODE_CALL) {
+        leaf_value(query, node, datum);
+    } else if (node->act != 0) {
+        *datum = query->acted[node->act - 1];
+    } else if (node->type == NODE_CALL) {
+        struct datum arguments[2];
+        query_value(query, node->left, &arguments[0]);
+        query_value(query, node->right, &arguments[1]);
+        node->function->call(query, arguments, datum);
+    } else if (node->type <= NODE_SUM) {
+        aggregate_value(query, node, datum);
+    } else if (node->type == NODE_NOT || node->type == NODE_IS_NULL) {
+        query_value(query, node->left, datum);
+        if (node->type == NODE_IS_NULL || datum->type != DATUM_NULL)
+            datum_put(datum, DATUM_BOOLEAN,
+                      node->type == NODE_NOT ? datum->number == 0 : datum->type == DATUM_NULL);
+    } else {
+        struct datum right;
+        query_value(query, node->left, datum);
+        /* What is decided already calls nothing more: ... AND pg_terminate_backend(pid). */
+        bool decided = node->type == NODE_AND && datum->number == 0 &&
+                       (datum->type != DATUM_NULL || query->nodes[node->right].type == NODE_CALL);
+        query_value(query, decided ? 0 : node->right, &right);
+        if (node->left == 0) /* -a */
+            datum_put(datum, DATUM_NUMBER, 0);
+        pair_value(query->tell, node, datum, &right);
+    }
+}

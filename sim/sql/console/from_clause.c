@@ -1,0 +1,150 @@
+/* What may stand behind FROM: a view by its name, or a table. */
+#include "sim/sql/lock_queue.h"
+#include "sim/sql/row_index.h"
+#include "sim/sql/console/internal.h"
+
+#define MAX_SCANNED_ROWS 100000u
+
+static uint64_t table_rows(const struct tell *tell, uint32_t table)
+{
+    struct table_data empty;
+    return sql_table_component(tell->world, table) != 0
+               ? rows_committed(tell->world, tell->id, table, &empty).table->rows
+               : sql_table_of(tell->world, tell->id, table).rows;
+}
+
+static uint64_t table_next(struct tell *tell, uint64_t row)
+{
+    while (++row <= tell->world->tables.count + 1u)
+        if (sql_table_of(tell->world, tell->id, (uint32_t)row - 1).dropped == 0 &&
+            sql_table_name(tell->world, (uint32_t)row - 1)[0] != 0)
+            return row;
+    return 0;
+}
+
+static void table_cell(struct tell *tell, uint64_t row, unsigned field, struct datum *datum)
+{
+    if (field == 0)
+        datum_put_text(datum, sql_table_name(tell->world, (uint32_t)row - 1));
+    else
+        datum_put(datum, DATUM_NUMBER, table_rows(tell, (uint32_t)row - 1));
+}
+
+static const struct view_column shown[] = {{"Tables_in_app", 0, false}, {0}};
+static const struct view_column listed[] = {{"table_name", 0, false}, {0}};
+static const struct view_column counted[] = {{"relname", 0, false}, {"n_live_tup", 1, false}, {0}};
+static const struct view table_views[] = {
+    {"all tables", IN_INNODB, shown, table_next, table_cell},
+    {"tables", IN_ALL, listed, table_next, table_cell},
+    {"pg_stat_user_tables", IN_POSTGRES, counted, table_next, table_cell},
+    {0}};
+
+const struct view *tell_view(const struct tell *tell, const char *name)
+{
+    static const struct view *const lists[] = {tell_session_views, tell_setting_views,
+                                               tell_copy_views, table_views};
+    for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++)
+        for (const struct view *view = lists[i]; view->name != NULL; view++)
+            if (tell_is_in(tell, view->in) && tell_same(name, strlen(name), view->name))
+                return view;
+    return NULL;
+}
+
+uint16_t tell_table(struct tell *tell, const char *name, const char *at)
+{
+    uint16_t table = name[0] != 0 ? sql_table_find(tell->world, name) : SQL_NO_NUMBER;
+    if (table != SQL_NO_NUMBER && sql_table_of(tell->world, tell->id, table).dropped == 0)
+        return table;
+    if (table == SQL_NO_NUMBER &&
+        (tell->mysql ? tell_like(name, "%\\_lock%", true) || tell_like(name, "innodb\\_%", true)
+                     : tell_like(name, "pg\\_stat%s", true) || tell_like(name, "pg\\_class", true)))
+        tell_fail_lab(tell, ERROR_SQL_NOT_SIMULATED, name);
+    tell_fail(tell, at, "relation \"{0}\" does not exist",
+              "1146 (42S02): Table 'app.{0}' doesn't exist", name, NULL);
+    return SQL_NO_NUMBER;
+}
+
+static uint64_t row_next(struct tell *tell, uint64_t row)
+{
+    row = row != 0 ? row + 1 : tell->first_row;
+    return row <= tell->last_row ? row : 0;
+}
+
+static void row_cell(struct tell *tell, uint64_t row, unsigned field, struct datum *datum)
+{
+    struct table_data empty;
+    const struct row_view view = rows_committed(tell->world, tell->id, tell->table, &empty);
+    struct row_id id = {.key = INT64_MIN};
+    const bool found = rows_find(&view, &id, INT64_MAX, row - 1);
+    datum_put(datum, found ? DATUM_NUMBER : DATUM_NULL,
+              (uint64_t)(field == 0 ? id.key : row_read(&view, id).number));
+}
+
+/* Recognizes WHERE id = NUMBER. */
+static bool key_sought(struct query *query, int64_t *key)
+{
+    const struct node *where = &query->nodes[query->where];
+    const struct node *column = &query->nodes[where->left], *value = &query->nodes[where->right];
+    struct datum datum;
+    if (query->where == 0 || where->type != NODE_COMPARE || where->number != EQUAL ||
+        column->type != NODE_COLUMN || column->number != 0 || value->type != NODE_VALUE ||
+        value->number != DATUM_NUMBER)
+        return false;
+    query_value(query, where->right, &datum);
+    *key = datum.number;
+    return true;
+}
+
+bool query_plan(struct query *query)
+{
+    static const struct error_code too_many_rows = {
+        .message = {
+            {"this query would read more than 100,000 rows; use LIMIT, WHERE id = N or count(*)",
+             "이 쿼리가 읽는 행이 100,000개를 넘습니다. LIMIT, WHERE id = N, count(*)를 "
+             "사용하세요"}}};
+    struct tell *tell = query->tell;
+    struct table_data empty;
+    int64_t key;
+    if (query->view != &query->table_view)
+        return true;
+    const struct row_view view = rows_committed(tell->world, tell->id, tell->table, &empty);
+    const bool unfiltered = query->where == 0 && query->groups.count == 0;
+    tell->first_row = 1;
+    tell->last_row = query->count = view.table->rows;
+    query->counted = unfiltered && query->aggregates;
+    for (unsigned i = 1; i <= query->node_count; i++)
+        query->counted &= query->nodes[i].left == 0;
+    if (query->counted) {
+        tell->last_row = 0;
+    } else if (key_sought(query, &key)) {
+        tell->last_row = rows_count(&view, INT64_MIN, key);
+        tell->first_row = tell->last_row + 1 - rows_count(&view, key, key);
+    } else if (unfiltered && !query->aggregates && query->order.count == 0 &&
+               query->limit < tell->last_row) {
+        tell->last_row = query->limit;
+    }
+    return tell->last_row + 1 - tell->first_row <= MAX_SCANNED_ROWS ||
+           tell_fail_lab(tell, &too_many_rows, NULL);
+}
+
+bool query_from_table(struct query *query, const char *name, const char *at)
+{
+    struct tell *tell = query->tell;
+    uint16_t table = tell_table(tell, name, at);
+    if (table == SQL_NO_NUMBER)
+        return false;
+    const struct lock_set set = lock_set_of(tell->world, tell->id);
+    uint32_t locked = thing_find(&set, table, WHOLE_TABLE, 0);
+    if (locked != 0 &&
+        ((thing_at(&set, locked)->waiters.modes | thing_at(&set, locked)->holders.modes) &
+         lock_conflicts[LOCK_READ]) != 0)
+        return tell_fail_lab(tell, ERROR_SQL_WOULD_WAIT, name);
+    static const struct view_column columns[] = {{"id", 0, false}, {"value", 1, false}, {0}};
+    query->table_view =
+        (struct view){sql_table_name(tell->world, table), IN_ALL, columns, row_next, row_cell};
+    query->counted = sql_table_component(tell->world, table) == 0;
+    query->view = query->counted ? NULL : &query->table_view;
+    query->count = table_rows(tell, table);
+    tell->table = table;
+    return true;
+}

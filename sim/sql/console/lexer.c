@@ -1,0 +1,213 @@
+/* The words of a statement, and its errors as psql and the mysql client print them. */
+#include "sim/engine/ascii.h"
+#include "sim/sql/console/internal.h"
+
+#define NEAR_BYTES 80u /* of what MySQL quotes after a syntax error */
+
+static bool is_letter(char c)
+{
+    return (ascii_lower(c) >= 'a' && ascii_lower(c) <= 'z') || c == '_' || (unsigned char)c >= 0x80;
+}
+
+bool tell_same(const char *a, size_t bytes, const char *b)
+{
+    for (size_t i = 0; i < bytes; i++)
+        if (b[i] == 0 || ascii_lower(a[i]) != ascii_lower(b[i]))
+            return false;
+    return b[bytes] == 0;
+}
+
+/* Behind the closing quote; 0: there is none.  Two quotes in a row stand for one. */
+static size_t quoted_bytes(const char *at)
+{
+    for (size_t i = 1; at[i] != 0; i++)
+        if (at[i] == at[0] && at[++i] != at[0])
+            return i;
+    return 0;
+}
+
+static struct token token_at(const struct tell *tell, const char *at)
+{
+    static const char *const pairs[] = {"<>", "!=", "<=", ">=", "::", "@@", "\\G", "\\g"};
+    struct token token = {TOKEN_SIGN, at, 1};
+    if (*at == 0)
+        return (struct token){TOKEN_END, at, 0};
+    if (is_letter(*at) || ascii_is_digit(*at)) {
+        token.type = ascii_is_digit(*at) ? TOKEN_NUMBER : TOKEN_WORD;
+        while (ascii_is_digit(at[token.bytes]) || is_letter(at[token.bytes]))
+            token.bytes++;
+    } else if (*at == '\'' || *at == '"' || (*at == '`' && tell->mysql)) {
+        size_t bytes = quoted_bytes(at);
+        token.type = *at == '\'' || (*at == '"' && tell->mysql) ? TOKEN_STRING : TOKEN_NAME;
+        token.type = bytes != 0 ? token.type : TOKEN_OPEN;
+        token.bytes = bytes != 0 ? bytes : strlen(at);
+    }
+    for (size_t i = 0; i < sizeof pairs / sizeof pairs[0]; i++)
+        if (strncmp(at, pairs[i], 2) == 0)
+            token.bytes = 2;
+    return token;
+}
+
+void tell_next(struct tell *tell)
+{
+    const char *at = tell->token.at + tell->token.bytes;
+    tell->behind = at;
+    at += strspn(at, " \t\r\n");
+    if (strncmp(at, "--", 2) == 0)
+        at += strlen(at);
+    tell->token = token_at(tell, at);
+}
+
+bool tell_is(const struct tell *tell, const char *word)
+{
+    return tell_same(tell->token.at, tell->token.bytes, word);
+}
+
+bool tell_is_listed(const char *name, const char *words)
+{
+    char word[TELL_NAME_BYTES];
+    while (text_list_next(&words, word, sizeof word))
+        if (text_same_key(word, name))
+            return true;
+    return false;
+}
+
+bool tell_is_one_of(const struct tell *tell, const char *words)
+{
+    char word[32];
+    while (text_list_next(&words, word, sizeof word))
+        if (tell_is(tell, word))
+            return true;
+    return false;
+}
+
+bool tell_takes(struct tell *tell, const char *words)
+{
+    const struct token first = tell->token;
+    const char *behind = tell->behind;
+    while (*words != 0) {
+        char word[32] = "";
+        size_t bytes = strcspn(words, " ");
+        memcpy(word, words, bytes < sizeof word ? bytes : sizeof word - 1);
+        if (!tell_is(tell, word)) {
+            tell->token = first;
+            tell->behind = behind;
+            return false;
+        }
+        tell_next(tell);
+        words += bytes + (words[bytes] == ' ');
+    }
+    return true;
+}
+
+bool tell_needs(struct tell *tell, const char *words)
+{
+    return tell_takes(tell, words) || tell_fail_syntax(tell);
+}
+
+bool tell_ends(struct tell *tell)
+{
+    tell->vertical = tell->mysql && tell->token.bytes == 2 && memcmp(tell->token.at, "\\G", 2) == 0;
+    return tell->token.type == TOKEN_END || tell_is(tell, ";") || tell_is(tell, "\\g") ||
+           tell_fail_syntax(tell);
+}
+
+void token_text(const struct token *token, char *to, size_t room)
+{
+    bool quoted = token->type == TOKEN_STRING || token->type == TOKEN_NAME;
+    size_t used = 0, i = quoted, end = token->bytes - quoted;
+    for (; i < end && used + 1 < room; i++) {
+        to[used++] = token->at[i];
+        i += quoted && token->at[i] == token->at[0];
+    }
+    for (; used != 0 && i < end && ((unsigned char)token->at[i] & 0xC0) == 0x80; i--)
+        used--; /* no half of a letter */
+    to[used] = 0;
+}
+
+bool tell_name(struct tell *tell, char name[TELL_NAME_BYTES])
+{
+    if (tell->token.type != TOKEN_WORD && tell->token.type != TOKEN_NAME)
+        return tell_fail_syntax(tell);
+    token_text(&tell->token, name, TELL_NAME_BYTES);
+    for (char *c = name; *c != 0 && !tell->mysql && tell->token.type == TOKEN_WORD; c++)
+        *c = ascii_lower(*c);
+    tell_next(tell);
+    return true;
+}
+
+bool tell_last_name(struct tell *tell, char name[TELL_NAME_BYTES])
+{
+    do {
+        if (!tell_name(tell, name))
+            return false;
+    } while (tell_takes(tell, "."));
+    return true;
+}
+
+size_t tell_width(const char *words, size_t bytes)
+{
+    size_t width = 0;
+    for (size_t i = 0; i < bytes && words[i] != 0; i++)
+        width += ((unsigned char)words[i] & 0xC0) != 0x80;
+    return width;
+}
+
+/* psql shows the line, and under it where the error is. */
+static void place_add(const struct tell *tell, const char *at)
+{
+    text_printf(tell->answer, "LINE 1: %s\n        ", tell->line);
+    for (size_t i = tell_width(tell->line, (size_t)(at - tell->line)); i != 0; i--)
+        text_add_char(tell->answer, ' ');
+    text_add(tell->answer, "^\n");
+}
+
+bool tell_fail(struct tell *tell, const char *at, const char *postgres, const char *mysql,
+               const char *a, const char *b)
+{
+    const char *const arguments[4] = {a, b, NULL, NULL};
+    if (tell->failed)
+        return false;
+    tell->failed = true;
+    text_add(tell->answer, tell->mysql ? "ERROR " : "ERROR:  ");
+    text_add_template(tell->answer, tell->mysql ? mysql : postgres, arguments);
+    text_add_char(tell->answer, '\n');
+    if (at != NULL && !tell->mysql)
+        place_add(tell, at);
+    return false;
+}
+
+bool tell_fail_lab(struct tell *tell, const struct error_code *id, const char *word)
+{
+    if (tell->failed)
+        return false;
+    tell->failed = true;
+    return error_set(&tell->error, id, 0, word, NULL, component_at(tell->world, tell->id)->name);
+}
+
+bool tell_fail_syntax(struct tell *tell)
+{
+    /* Right SQL, probably: to call it wrong would be a lie. */
+    static const char real[] =
+        "ANALYZE BETWEEN BINARY CALL CASE CHANGE COLUMNS COMMIT COPY CREATE DATABASES DELETE "
+        "DESCRIBE DISTINCT ENGINE GRANTS INDEX WARNINGS "
+        "EXCEPT EXISTS EXPLAIN FILTER FLUSH FOR GRANT HAVING INNER INSERT JOIN LEFT OFFSET OVER "
+        "PURGE REINDEX RIGHT ROLLBACK SELECT START TRUNCATE UNION UPDATE USE VACUUM WITH";
+    char near[NEAR_BYTES + 1];
+    struct token word = tell->token;
+    bool is_real = tell_is_one_of(tell, real);
+    word.type = TOKEN_SIGN;
+    word.bytes = tell->mysql && !is_real ? strlen(word.at) : word.bytes;
+    token_text(&word, near, is_real ? TELL_NAME_BYTES : sizeof near);
+    if (is_real)
+        return tell_fail_lab(tell, ERROR_SQL_NOT_SIMULATED, near);
+    return tell_fail(tell, tell->token.at,
+                     tell->token.type == TOKEN_END ? "syntax error at end of input"
+                     : tell->token.type == TOKEN_OPEN
+                         ? "unterminated quoted string at or near \"{0}\""
+                         : "syntax error at or near \"{0}\"",
+                     "1064 (42000): You have an error in your SQL syntax; check the manual that "
+                     "corresponds to your {1} server version for the right syntax to use near "
+                     "'{0}' at line 1",
+                     near, tell->mariadb ? "MariaDB" : "MySQL");
+}

@@ -1,0 +1,318 @@
+/* The views of copies and counters: pg_stat_replication, slots, SHOW REPLICA STATUS, SHOW STATUS.
+ */
+#include "sim/sql/backup.h"
+#include "sim/sql/sql.h"
+#include "sim/sql/console/internal.h"
+
+/* A view here lists all values of a row, and takes the one that is asked for. */
+struct item {
+    enum datum_type type;
+    uint64_t number;
+    const char *words;
+};
+#define WORDS(words)                                                                               \
+    {                                                                                              \
+        DATUM_TEXT, 0, words                                                                       \
+    }
+#define NUMBER(number)                                                                             \
+    {                                                                                              \
+        DATUM_NUMBER, number, NULL                                                                 \
+    }
+#define LSN(lsn)                                                                                   \
+    {                                                                                              \
+        DATUM_LSN, lsn, NULL                                                                       \
+    }
+#define TIME(ns)                                                                                   \
+    {                                                                                              \
+        (ns) != 0 ? DATUM_TIME : DATUM_NULL, ns, NULL                                              \
+    }
+
+static void item_put(const struct item *item, struct datum *datum)
+{
+    if (item->type == DATUM_TEXT)
+        datum_put_text(datum, item->words);
+    else
+        datum_put(datum, item->type, item->type != DATUM_NULL ? item->number : 0);
+}
+
+static const char *host_of(const struct world *world, uint32_t id)
+{
+    return id != 0 ? component_at(world, component_at(world, id)->machine)->name : "";
+}
+
+static uint64_t only_next(struct tell *tell, uint64_t row)
+{
+    (void)tell;
+    return row == 0;
+}
+
+static uint64_t replica_next(struct tell *tell, uint64_t row)
+{
+    struct replica_row replica;
+    return replication_row(tell->world, tell->id, (uint32_t)row, &replica) ? row + 1 : 0;
+}
+
+static const struct view_column replicas[] = {{"application_name", 0, false},
+                                              {"client_addr", 1, true},
+                                              {"state", 2, false},
+                                              {"sent_lsn", 3, false},
+                                              {"write_lsn", 4, false},
+                                              {"flush_lsn", 5, false},
+                                              {"replay_lsn", 6, false},
+                                              {"replay_lag", 7, false},
+                                              {"sync_priority", 8, true},
+                                              {"sync_state", 9, false},
+                                              {0}};
+static const struct view_column replica_hosts[] = {
+    {"Server_Id", 10, false}, {"Host", 1, false}, {"Port", 11, false}, {0}};
+
+static void replica_cell(struct tell *tell, uint64_t row, unsigned field, struct datum *datum)
+{
+    struct replica_row r;
+    if (!replication_row(tell->world, tell->id, (uint32_t)row - 1, &r))
+        return;
+    const struct item items[] = {WORDS(component_at(tell->world, r.component)->name),
+                                 WORDS(host_of(tell->world, r.component)),
+                                 WORDS(r.state),
+                                 LSN(r.sent_lsn),
+                                 LSN(r.write_lsn),
+                                 LSN(r.flush_lsn),
+                                 LSN(r.replay_lsn),
+                                 {DATUM_INTERVAL, r.replay_lag_ns, NULL},
+                                 NUMBER(r.priority),
+                                 WORDS(r.sync_state),
+                                 NUMBER(r.component),
+                                 NUMBER(component_port(tell->world, r.component))};
+    item_put(&items[field], datum);
+}
+
+static uint64_t slot_next(struct tell *tell, uint64_t row)
+{
+    struct slot_row slot;
+    return replication_slot_row(tell->world, tell->id, (uint32_t)row, &slot) ? row + 1 : 0;
+}
+
+static const struct view_column slots[] = {{"slot_name", 0, false},  {"slot_type", 1, false},
+                                           {"active", 2, false},     {"restart_lsn", 3, false},
+                                           {"wal_status", 4, false}, {0}};
+
+static void slot_cell(struct tell *tell, uint64_t row, unsigned field, struct datum *datum)
+{
+    struct slot_row slot;
+    if (!replication_slot_row(tell->world, tell->id, (uint32_t)row - 1, &slot))
+        return;
+    const struct item items[] = {WORDS(slot.name),
+                                 WORDS("physical"),
+                                 {DATUM_BOOLEAN, slot.active, NULL},
+                                 {slot.lost ? DATUM_NULL : DATUM_LSN, slot.restart_lsn, NULL},
+                                 WORDS(slot.wal_status)};
+    item_put(&items[field], datum);
+}
+
+/* PostgreSQL has a row only while the process that receives is there. */
+static uint64_t receiver_next(struct tell *tell, uint64_t row)
+{
+    struct receiver_row receiver;
+    return row == 0 && replication_receiver(tell->world, tell->id, &receiver) &&
+           (tell->mysql || receiver.streaming);
+}
+
+static const struct view_column receiver[] = {
+    {"status", 8, false}, {"flushed_lsn", 9, false}, {"sender_host", 1, false}, {0}};
+static const struct view_column replica_status[] = {
+    {"Replica_IO_State", 0, false},      {"Source_Host", 1, false},
+    {"Read_Source_Log_Pos", 2, false},   {"Replica_IO_Running", 3, false},
+    {"Replica_SQL_Running", 4, false},   {"Exec_Source_Log_Pos", 5, false},
+    {"Seconds_Behind_Source", 6, false}, {"Last_IO_Error", 7, false},
+    {"Last_SQL_Error", 10, false},       {0}};
+static const struct view_column slave_status[] = {
+    {"Slave_IO_State", 0, false},        {"Master_Host", 1, false},
+    {"Read_Master_Log_Pos", 2, false},   {"Slave_IO_Running", 3, false},
+    {"Slave_SQL_Running", 4, false},     {"Exec_Master_Log_Pos", 5, false},
+    {"Seconds_Behind_Master", 6, false}, {"Last_IO_Error", 7, false},
+    {"Last_SQL_Error", 10, false},       {0}};
+
+static void receiver_cell(struct tell *tell, uint64_t row, unsigned field, struct datum *datum)
+{
+    struct receiver_row r;
+    (void)row;
+    if (!replication_receiver(tell->world, tell->id, &r))
+        return;
+    const char *waits =
+        tell->mariadb ? "Waiting for master to send event" : "Waiting for source to send event";
+    const char *connects = tell->mariadb ? "Connecting to master" : "Connecting to source";
+    const struct item items[] = {
+        WORDS(r.streaming ? waits
+              : r.stopped ? ""
+                          : connects),
+        WORDS(host_of(tell->world, r.source)),
+        NUMBER(r.received_lsn),
+        WORDS(r.streaming ? "Yes"
+              : r.stopped ? "No"
+                          : "Connecting"),
+        WORDS(r.applying ? "Yes" : "No"),
+        NUMBER(r.replayed_lsn),
+        {r.applying && (r.streaming || r.behind_ns != 0) ? DATUM_NUMBER : DATUM_NULL,
+         r.behind_ns / SECOND_NS, NULL},
+        WORDS(r.error),
+        WORDS("streaming"),
+        LSN(r.received_lsn),
+        WORDS(r.apply_error)};
+    item_put(&items[field], datum);
+}
+
+static bool threads_set_running(struct tell *tell, bool running)
+{
+    const bool is_removed = !tell->mariadb && tell_is(tell, "SLAVE");
+    bool io = false, sql = false;
+    if (!tell_takes(tell, "REPLICA") && !tell_takes(tell, "SLAVE"))
+        return tell_fail_lab(tell, ERROR_SQL_NOT_SIMULATED, running ? "START" : "STOP");
+    do {
+        io = tell_takes(tell, "IO_THREAD") || io;
+        sql = tell_takes(tell, "SQL_THREAD") || sql;
+    } while (tell_takes(tell, ","));
+    if (!tell_ends(tell))
+        return false;
+    if (sql_of(tell->world, tell->id)->replication.standby != 0)
+        replication_set_running(tell->world, tell->id, io || !sql, sql || !io, running);
+    else if (running)
+        return tell_fail(tell, NULL, "",
+                         tell->mariadb ? "1200 (HY000): Misconfigured slave: MASTER_HOST was not "
+                                         "set; Fix in config file or with CHANGE MASTER TO"
+                                       : "1200 (HY000): The server is not configured as replica; "
+                                         "fix in config file or with CHANGE REPLICATION SOURCE TO",
+                         NULL, NULL);
+    if (is_removed)
+        tell_note(tell, "1064 (42000)", "use", running ? "START REPLICA" : "STOP REPLICA");
+    return tell_done(tell, "");
+}
+
+bool tell_start(struct tell *tell)
+{
+    return tell_takes(tell, "TRANSACTION") ? tell_fail_lab(tell, ERROR_SQL_NO_TRANSACTION, "START")
+                                           : threads_set_running(tell, true);
+}
+
+bool tell_stop(struct tell *tell)
+{
+    return threads_set_running(tell, false);
+}
+
+static uint64_t binlog_next(struct tell *tell, uint64_t row)
+{
+    return row == 0 && sql_of(tell->world, tell->id)->set.log_bin != 0;
+}
+
+static const struct view_column binlog[] = {{"File", 0, false}, {"Position", 1, false}, {0}};
+
+static void binlog_cell(struct tell *tell, uint64_t row, unsigned field, struct datum *datum)
+{
+    const struct sql_files *files = &sql_of(tell->world, tell->id)->log.bin;
+    struct text text = datum_text(datum);
+    (void)row;
+    if (field == 0)
+        text_printf(&text, "binlog.%06u", files->number);
+    else
+        datum_put(datum, DATUM_NUMBER, files->written_lsn);
+}
+
+static const struct view_column archiver[] = {{"archived_count", 0, false},
+                                              {"last_archived_time", 1, false},
+                                              {"failed_count", 2, false},
+                                              {"last_failed_time", 3, false},
+                                              {0}};
+
+static void archiver_cell(struct tell *tell, uint64_t row, unsigned field, struct datum *datum)
+{
+    const struct archiver_row a = backup_archiver(tell->world, tell->id);
+    const struct item items[] = {NUMBER(a.archived), TIME(a.archived_ns), NUMBER(a.failed),
+                                 TIME(a.failed_ns)};
+    (void)row;
+    item_put(&items[field], datum);
+}
+
+static const struct view_column database[] = {
+    {"datname", 0, false},       {"numbackends", 1, false}, {"xact_commit", 2, false},
+    {"xact_rollback", 3, false}, {"deadlocks", 4, false},   {0}};
+
+static void database_cell(struct tell *tell, uint64_t row, unsigned field, struct datum *datum)
+{
+    const struct sql *db = sql_of(tell->world, tell->id);
+    const struct item items[] = {WORDS("app"), NUMBER(db->connections + 1), NUMBER(db->commits),
+                                 NUMBER(db->rollbacks), NUMBER(db->locks.deadlocks)};
+    (void)row;
+    item_put(&items[field], datum);
+}
+
+/* A row of SHOW STATUS, from 1; false: there are no more.  The asker counts, too. */
+static bool status_read(const struct tell *tell, uint64_t row, const char **name, struct item *item)
+{
+    const struct sql *db = sql_of(tell->world, tell->id);
+    uint64_t clients = db->set.semi_sync ? replication_replicas(tell->world, tell->id) : 0;
+    uint64_t now = db->connections + 1;
+    const struct {
+        const char *name;
+        struct item item;
+    } rows[] = {
+        {"Com_alter_table", NUMBER(db->alters)},
+        {"Connection_errors_max_connections", NUMBER(db->rejected)},
+        {"Handler_commit", NUMBER(db->commits)},
+        {"Handler_rollback", NUMBER(db->rollbacks)},
+        {tell->mariadb ? "Innodb_deadlocks" : NULL, NUMBER(db->locks.deadlocks)},
+        {"Innodb_data_fsyncs", NUMBER(db->fsyncs)},
+        {"Innodb_row_lock_current_waits", NUMBER(db->locks.row_waiting)},
+        {"Innodb_row_lock_time", NUMBER(db->locks.row_wait_ns / MS_NS)},
+        {"Innodb_row_lock_waits", NUMBER(db->locks.row_waits)},
+        {"Max_used_connections", NUMBER(db->most_connections > now ? db->most_connections : now)},
+        {"Questions", NUMBER(db->statements)},
+        {tell->mariadb ? "Rpl_semi_sync_master_clients" : "Rpl_semi_sync_source_clients",
+         NUMBER(clients)},
+        {tell->mariadb ? "Rpl_semi_sync_master_status" : "Rpl_semi_sync_source_status",
+         WORDS(replication_semi_sync(tell->world, tell->id) ? "ON" : "OFF")},
+        {"Threads_connected", NUMBER(now)},
+        {"Threads_running", NUMBER(db->active + 1)},
+        {"Uptime", NUMBER((tell->world->now_ns - db->started_ns) / SECOND_NS)}};
+    if (row > sizeof rows / sizeof rows[0])
+        return false;
+    *name = rows[row - 1].name;
+    *item = rows[row - 1].item;
+    return true;
+}
+
+static uint64_t status_next(struct tell *tell, uint64_t row)
+{
+    const char *name;
+    struct item item;
+    while (status_read(tell, ++row, &name, &item))
+        if (name != NULL)
+            return row;
+    return 0;
+}
+
+static void status_cell(struct tell *tell, uint64_t row, unsigned field, struct datum *datum)
+{
+    const char *name;
+    struct item item;
+    if (!status_read(tell, row, &name, &item))
+        return;
+    struct text text = datum_text(datum);
+    if (field == 0 || item.type == DATUM_TEXT)
+        text_add(&text, field == 0 ? name : item.words);
+    else
+        text_add_u64(&text, item.number);
+}
+
+/* Names with a blank are only for SHOW. */
+const struct view tell_copy_views[] = {
+    {"pg_stat_replication", IN_POSTGRES, replicas, replica_next, replica_cell},
+    {"pg_replication_slots", IN_POSTGRES, slots, slot_next, slot_cell},
+    {"pg_stat_wal_receiver", IN_POSTGRES, receiver, receiver_next, receiver_cell},
+    {"pg_stat_archiver", IN_POSTGRES, archiver, only_next, archiver_cell},
+    {"pg_stat_database", IN_POSTGRES, database, only_next, database_cell},
+    {"global_status", IN_INNODB, tell_variable_columns, status_next, status_cell},
+    {"replica hosts", IN_INNODB, replica_hosts, replica_next, replica_cell},
+    {"replica status", IN_MYSQL, replica_status, receiver_next, receiver_cell},
+    {"replica status", IN_MARIADB, slave_status, receiver_next, receiver_cell},
+    {"slave status", IN_INNODB, slave_status, receiver_next, receiver_cell},
+    {"binlog status", IN_INNODB, binlog, binlog_next, binlog_cell},
+    {0}};

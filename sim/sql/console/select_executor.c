@@ -1,0 +1,204 @@
+/* Runs a SELECT that was read: filters, groups and sorts the rows of its view. */
+#include "sim/sql/console/internal.h"
+
+static struct group *group_at(const struct query *query, const struct vector *groups, uint32_t i)
+{
+    return vector_at_sized(&query->tell->world->region, groups, i, sizeof(struct group));
+}
+
+static bool is_aggregate(const struct node *node)
+{
+    return node->type >= NODE_COUNT && node->type <= NODE_SUM;
+}
+
+static bool is_same(const struct query *query, uint8_t a, uint8_t b)
+{
+    const struct node *x = &query->nodes[a], *y = &query->nodes[b];
+    if (a == 0 || b == 0 || a == b)
+        return a == b;
+    return x->type == y->type && x->number == y->number && x->function == y->function &&
+           is_same(query, x->left, y->left) && is_same(query, x->right, y->right);
+}
+
+static bool column_find(struct query *query, struct node *node)
+{
+    /* The real views have these: to call them unknown would be a lie. */
+    static const char left_out[] =
+        "pid usename client_port backend_start backend_xid backend_xmin query_id write_lag "
+        "flush_lag "
+        "active_pid safe_wal_size confirmed_flush_lsn transactionid virtualxid unit n_dead_tup "
+        "table_schema trx_id trx_weight trx_isolation_level";
+    char name[TELL_NAME_BYTES];
+    token_text(&node->token, name, sizeof name);
+    const struct view_column *column = query->view != NULL ? query->view->columns : NULL;
+    for (; column != NULL && column->name != NULL; column++)
+        if (tell_same(name, strlen(name), column->name)) {
+            node->number = column->field;
+            return true;
+        }
+    if (query->view != NULL && tell_is_listed(name, left_out))
+        return tell_fail_lab(query->tell, ERROR_SQL_NOT_SIMULATED, name);
+    return tell_fail(query->tell, node->token.at, "column \"{0}\" does not exist",
+                     "1054 (42S22): Unknown column '{0}' in 'field list'", name, NULL);
+}
+
+/* `of_group`: it is asked for a group, and else for one row. */
+static bool fits(struct query *query, uint8_t index, bool of_group)
+{
+    const struct node *node = &query->nodes[index];
+    char name[TELL_NAME_BYTES];
+    if (index == 0)
+        return true;
+    for (unsigned i = 0; of_group && i < query->groups.count; i++)
+        if (is_same(query, index, query->groups.at[i].node))
+            return true;
+    if (is_aggregate(node) && !of_group)
+        return tell_fail(query->tell, node->token.at, "aggregate functions are not allowed here",
+                         "1111 (HY000): Invalid use of group function", NULL, NULL);
+    if (node->type == NODE_COLUMN && of_group && !query->tell->mariadb) {
+        token_text(&node->token, name, sizeof name);
+        return tell_fail(query->tell, NULL,
+                         "column \"{1}.{0}\" must appear in the GROUP BY clause or be used in an "
+                         "aggregate function",
+                         "1055 (42000): Expression of SELECT list is not in GROUP BY clause and "
+                         "contains nonaggregated column '{1}.{0}'; this is incompatible with "
+                         "sql_mode=only_full_group_by",
+                         name, query->view->name);
+    }
+    of_group = of_group && !is_aggregate(node);
+    return fits(query, node->left, of_group) && fits(query, node->right, of_group);
+}
+
+static bool all_fit(struct query *query, const struct outputs *outputs, bool of_group)
+{
+    for (unsigned i = 0; i < outputs->count; i++)
+        if (!fits(query, outputs->at[i].node, of_group))
+            return false;
+    return true;
+}
+
+static bool query_check(struct query *query)
+{
+    for (unsigned i = 1; i <= query->node_count; i++) {
+        struct node *node = &query->nodes[i];
+        /* The rows of a table are numbers and no more. */
+        if (query->counted && (node->left != 0 || node->type == NODE_COLUMN || query->where != 0 ||
+                               !query->aggregates))
+            return tell_fail_lab(query->tell, ERROR_SQL_ONLY_COUNT, NULL);
+        if (node->type == NODE_COLUMN && !column_find(query, node))
+            return false;
+    }
+    query->aggregates = query->aggregates || query->groups.count != 0;
+    return fits(query, query->where, false) && all_fit(query, &query->groups, false) &&
+           all_fit(query, &query->columns, query->aggregates) &&
+           all_fit(query, &query->order, query->aggregates);
+}
+
+static bool acts_do(struct query *query)
+{
+    for (unsigned i = 1; i <= query->node_count && !query->tell->failed; i++) {
+        const struct node *node = &query->nodes[i];
+        struct datum arguments[2];
+        if (node->act == 0)
+            continue;
+        query_value(query, node->left, &arguments[0]);
+        query_value(query, node->right, &arguments[1]);
+        node->function->call(query, arguments, &query->acted[node->act - 1]);
+    }
+    return !query->tell->failed;
+}
+
+static int keys_compare(struct query *query, const struct outputs *keys, const struct group *a,
+                        const struct group *b)
+{
+    struct datum x, y;
+    for (unsigned i = 0; i < keys->count; i++) {
+        query->group = *a;
+        query_value(query, keys->at[i].node, &x);
+        query->group = *b;
+        query_value(query, keys->at[i].node, &y);
+        int order = datum_compare(query->tell, &x, &y);
+        if (order != 0)
+            return keys->at[i].descending ? -order : order;
+    }
+    return 0;
+}
+
+/* By merging, so that equals keep their order, and a large group is looked at seldom. */
+static void groups_sort(struct query *query, const struct outputs *keys, struct vector *groups)
+{
+    struct region *region = &query->tell->world->region;
+    uint32_t count = groups->count;
+    uint64_t bytes = (uint64_t)count * sizeof(struct group);
+    ref spare = keys->count != 0 && count > 1 ? arena_take(region, bytes) : 0;
+    if (spare == 0)
+        return;
+    struct group *from = group_at(query, groups, 0), *to = arena_at(region, spare);
+    for (uint32_t run = 1; run < count; run *= 2) {
+        for (uint32_t i = 0, a = 0, b = 0, middle = 0, end = 0; i < count; i++) {
+            if (i == end) {
+                a = i;
+                b = middle = i + run < count ? i + run : count;
+                end = middle + run < count ? middle + run : count;
+            }
+            bool first =
+                b == end || (a < middle && keys_compare(query, keys, &from[a], &from[b]) <= 0);
+            to[i] = from[first ? a++ : b++];
+        }
+        memcpy(from, to, bytes);
+    }
+    arena_give(region, spare, bytes);
+}
+
+static void group_add(struct query *query, struct vector *groups, struct group group)
+{
+    struct group *added = vector_push(&query->tell->world->region, groups, sizeof group);
+    if (added != NULL)
+        *added = group;
+}
+
+static void rows_gather(struct query *query)
+{
+    const struct view *view = query->view;
+    struct datum holds;
+    query->signals = true;
+    for (uint64_t row = view != NULL ? view->next(query->tell, 0) : 1; row != 0;
+         row = view != NULL ? view->next(query->tell, row) : 0) {
+        query->group = (struct group){row, 0, 1};
+        query_value(query, query->where, &holds);
+        if (query->where == 0 || holds.number != 0)
+            group_add(query, &query->rows, query->group);
+    }
+    query->signals = false;
+}
+
+static void groups_gather(struct query *query, struct vector *groups)
+{
+    groups_sort(query, &query->groups, &query->rows);
+    for (uint32_t i = 0; i < query->rows.count; i++) {
+        const struct group *row = group_at(query, &query->rows, i);
+        if (groups->count != 0 && query->aggregates &&
+            keys_compare(query, &query->groups, row - 1, row) == 0)
+            group_at(query, groups, groups->count - 1)->count++;
+        else
+            group_add(query, groups, (struct group){row->row, i, 1});
+    }
+    if (query->rows.count == 0 && query->aggregates && query->groups.count == 0)
+        group_add(query, groups, (struct group){0, 0, 0});
+}
+
+bool query_answer(struct query *query)
+{
+    struct region *region = &query->tell->world->region;
+    struct vector groups = {0};
+    if (query->tell->failed || !query_check(query) || !query_plan(query) || !acts_do(query))
+        return false;
+    rows_gather(query);
+    groups_gather(query, &groups);
+    groups_sort(query, &query->order, &groups);
+    uint32_t count = groups.count < query->limit ? groups.count : (uint32_t)query->limit;
+    query_print(query, count != 0 ? group_at(query, &groups, 0) : NULL, count);
+    vector_clear(region, &groups);
+    vector_clear(region, &query->rows);
+    return !query->tell->failed;
+}

@@ -1,0 +1,349 @@
+/* Reads a SELECT into nodes, and looks its names up in the view. */
+#include "sim/engine/ascii.h"
+#include "sim/sql/console/internal.h"
+
+#define DEPTH_MOST 24u
+
+static const char reserved[] =
+    "AND AS ASC BETWEEN BY CASE DESC DISTINCT EXCEPT EXISTS FILTER FOR FROM "
+    "GROUP HAVING ILIKE IN INNER IS JOIN LEFT LIKE LIMIT NOT OFFSET OR "
+    "ORDER OVER RIGHT SELECT UNION WHERE";
+
+enum level { LEVEL_OR, LEVEL_AND, LEVEL_COMPARE, LEVEL_SUM, LEVEL_SINGLE };
+
+static const struct sign {
+    const char *words;
+    enum level level;
+    enum node_type type;
+    unsigned number;
+    bool negated;
+} signs[] = {
+    {"OR", LEVEL_OR, NODE_OR, 0, false},
+    {"AND", LEVEL_AND, NODE_AND, 0, false},
+    {"=", LEVEL_COMPARE, NODE_COMPARE, EQUAL, false},
+    {"<>", LEVEL_COMPARE, NODE_COMPARE, LESS | GREATER, false},
+    {"!=", LEVEL_COMPARE, NODE_COMPARE, LESS | GREATER, false},
+    {"<", LEVEL_COMPARE, NODE_COMPARE, LESS, false},
+    {"<=", LEVEL_COMPARE, NODE_COMPARE, LESS | EQUAL, false},
+    {">", LEVEL_COMPARE, NODE_COMPARE, GREATER, false},
+    {">=", LEVEL_COMPARE, NODE_COMPARE, GREATER | EQUAL, false},
+    {"LIKE", LEVEL_COMPARE, NODE_LIKE, 0, false},
+    {"ILIKE", LEVEL_COMPARE, NODE_LIKE, 1, false},
+    {"NOT LIKE", LEVEL_COMPARE, NODE_LIKE, 0, true},
+    {"NOT ILIKE", LEVEL_COMPARE, NODE_LIKE, 1, true},
+    {"IS NULL", LEVEL_COMPARE, NODE_IS_NULL, 0, false},
+    {"IS NOT NULL", LEVEL_COMPARE, NODE_IS_NULL, 0, true},
+    {"IN (", LEVEL_COMPARE, NODE_OR, 0, false},
+    {"NOT IN (", LEVEL_COMPARE, NODE_OR, 0, true},
+    {"+", LEVEL_SUM, NODE_PLUS, 0, false},
+    {"-", LEVEL_SUM, NODE_MINUS, 0, false},
+};
+
+static uint8_t too_long(struct query *query)
+{
+    tell_fail_lab(query->tell, ERROR_SQL_TOO_LONG, NULL);
+    return 0;
+}
+
+uint8_t query_node(struct query *query, enum node_type type, uint8_t left, uint8_t right)
+{
+    if (query->tell->failed)
+        return 0;
+    if (query->node_count == TELL_NODES)
+        return too_long(query);
+    query->nodes[++query->node_count] = (struct node){
+        .type = (uint8_t)type, .left = left, .right = right, .token = query->tell->token};
+    return (uint8_t)query->node_count;
+}
+
+/* Node 0 takes what is written after an error. */
+static uint8_t numbered(struct query *query, uint8_t node, unsigned number)
+{
+    query->nodes[node].number = number;
+    return node;
+}
+
+static uint8_t literal(struct query *query, enum datum_type type)
+{
+    uint8_t node = numbered(query, query_node(query, NODE_VALUE, 0, 0), type);
+    struct datum datum;
+    if (node != 0)
+        query_value(query, node, &datum); /* says what is wrong with it */
+    tell_next(query->tell);
+    return node;
+}
+
+static uint8_t aggregate(struct query *query, enum node_type type)
+{
+    struct tell *tell = query->tell;
+    uint8_t of = type == NODE_COUNT && tell_takes(tell, "*") ? 0 : query_expression(query);
+    tell_needs(tell, ")");
+    query->aggregates = true;
+    return query_node(query, type, of, 0);
+}
+
+static uint8_t call(struct query *query, const char *name, const char *at)
+{
+    static const char *const aggregates[] = {"count", "min", "max", "sum"};
+    static const char left_out[] =
+        "avg coalesce concat database date_trunc length lower pg_database_size "
+        "pg_sleep pg_switch_wal round sleep substr substring upper";
+    struct tell *tell = query->tell;
+    uint8_t arguments[2] = {0, 0};
+    unsigned count = 0;
+    for (unsigned i = 0; i < sizeof aggregates / sizeof aggregates[0]; i++)
+        if (tell_same(name, strlen(name), aggregates[i]))
+            return aggregate(query, (enum node_type)(NODE_COUNT + i));
+    while (!tell->failed && !tell_is(tell, ")") && (count == 0 || tell_needs(tell, ",")))
+        arguments[count++ != 0] = query_expression(query);
+    tell_needs(tell, ")");
+    const struct function *function = tell_function(tell, name);
+    if (function == NULL && tell_is_listed(name, left_out))
+        return tell_fail_lab(tell, ERROR_SQL_NOT_SIMULATED, name);
+    if (function == NULL || count < function->least || count > function->most)
+        return tell_fail(tell, at, "function {0}({1}) does not exist",
+                         "1305 (42000): FUNCTION app.{0} does not exist", name,
+                         count == 0 ? "" : "unknown");
+    if (function->acts && query->act_count == TELL_ACTS)
+        return too_long(query);
+    uint8_t node = query_node(query, NODE_CALL, arguments[0], arguments[1]);
+    query->nodes[node].function = function;
+    query->nodes[node].act = (uint8_t)(function->acts ? ++query->act_count : 0);
+    return node;
+}
+
+/* A column, a function or a setting; the node's token is the last part of a.b.c. */
+static uint8_t named(struct query *query, enum node_type type)
+{
+    struct tell *tell = query->tell;
+    char name[TELL_NAME_BYTES];
+    struct token last;
+    do {
+        last = tell->token;
+        if (!tell_name(tell, name))
+            return 0;
+    } while (tell_takes(tell, "."));
+    uint8_t node = type == NODE_COLUMN && tell_takes(tell, "(") ? call(query, name, last.at)
+                                                                : query_node(query, type, 0, 0);
+    query->nodes[node].token = last;
+    return node;
+}
+
+static uint8_t single(struct query *query)
+{
+    struct tell *tell = query->tell;
+    if (tell_takes(tell, "(")) {
+        uint8_t node = query_expression(query);
+        return tell_needs(tell, ")") ? node : 0;
+    }
+    if (tell->mysql && tell_takes(tell, "@@"))
+        return named(query, NODE_SETTING);
+    if (tell->token.type == TOKEN_NUMBER || tell->token.type == TOKEN_STRING)
+        return literal(query, tell->token.type == TOKEN_NUMBER ? DATUM_NUMBER : DATUM_TEXT);
+    if (tell_is_one_of(tell, "TRUE FALSE NULL"))
+        return literal(query, tell_is(tell, "NULL") ? DATUM_NULL : DATUM_BOOLEAN);
+    if (tell_takes(tell, "INTERVAL"))
+        return tell->token.type == TOKEN_STRING
+                   ? literal(query, DATUM_INTERVAL)
+                   : tell_fail_lab(tell, ERROR_SQL_NOT_SIMULATED, "INTERVAL");
+    return tell_is_one_of(tell, reserved) ? tell_fail_syntax(tell) : named(query, NODE_COLUMN);
+}
+
+/* a IN (b, c) is a = b OR a = c. */
+static uint8_t one_of(struct query *query, uint8_t left)
+{
+    uint8_t all = 0;
+    if (query->nodes[left].type >= NODE_CALL) /* it would be worked out once for each */
+        return tell_fail_lab(query->tell, ERROR_SQL_NOT_SIMULATED, "(...) IN");
+    do {
+        uint8_t right = query_expression(query);
+        uint8_t same = numbered(query, query_node(query, NODE_COMPARE, left, right), EQUAL);
+        all = all != 0 ? query_node(query, NODE_OR, all, same) : same;
+    } while (!query->tell->failed && tell_takes(query->tell, ","));
+    return tell_needs(query->tell, ")") ? all : 0;
+}
+
+static const struct sign *sign_take(struct tell *tell, enum level level)
+{
+    for (size_t i = 0; i < sizeof signs / sizeof signs[0] && !tell->failed; i++)
+        if (signs[i].level == level && tell_takes(tell, signs[i].words))
+            return &signs[i];
+    return NULL;
+}
+
+static uint8_t at_level(struct query *query, enum level level)
+{
+    struct tell *tell = query->tell;
+    char type[TELL_NAME_BYTES];
+    unsigned nots = 0;
+    if (level == LEVEL_SINGLE) {
+        uint8_t node =
+            tell_takes(tell, "-") ? query_node(query, NODE_MINUS, 0, single(query)) : single(query);
+        while (!tell->failed && !tell->mysql && tell_takes(tell, "::"))
+            tell_name(tell, type); /* a text becomes what it is compared with, anyway */
+        return node;
+    }
+    while (level == LEVEL_COMPARE && tell_takes(tell, "NOT"))
+        nots++;
+    uint8_t left = at_level(query, level + 1);
+    for (const struct sign *sign; (sign = sign_take(tell, level)) != NULL;) {
+        bool list = level == LEVEL_COMPARE && sign->type == NODE_OR;
+        uint8_t right = list || sign->type == NODE_IS_NULL ? 0 : at_level(query, level + 1);
+        left = list ? one_of(query, left)
+                    : numbered(query, query_node(query, sign->type, left, right), sign->number);
+        nots += sign->negated;
+        if (level == LEVEL_COMPARE)
+            break;
+    }
+    return nots % 2 != 0 ? query_node(query, NODE_NOT, left, 0) : left;
+}
+
+uint8_t query_expression(struct query *query)
+{
+    if (query->tell->failed || query->depth == DEPTH_MOST)
+        return too_long(query);
+    query->depth++;
+    uint8_t node = at_level(query, LEVEL_OR);
+    query->depth--;
+    return query->tell->failed ? 0 : node;
+}
+
+static struct output *output_add(struct query *query, struct outputs *outputs, uint8_t node)
+{
+    if (outputs->count == TELL_COLUMNS)
+        too_long(query);
+    if (query->tell->failed)
+        return NULL;
+    outputs->at[outputs->count] = (struct output){.node = node};
+    return &outputs->at[outputs->count++];
+}
+
+bool query_all_columns(struct query *query)
+{
+    if (query->counted)
+        return tell_fail_lab(query->tell, ERROR_SQL_ONLY_COUNT, NULL);
+    if (query->view == NULL)
+        return tell_fail(query->tell, NULL, "SELECT * with no tables specified is not valid",
+                         "1096 (HY000): No tables used", NULL, NULL);
+    for (const struct view_column *column = query->view->columns; column->name != NULL; column++) {
+        if (column->rare)
+            continue;
+        uint8_t node = numbered(query, query_node(query, NODE_COLUMN, 0, 0), column->field);
+        struct output *output = output_add(query, &query->columns, node);
+        if (output == NULL)
+            return false;
+        query->nodes[node].token = (struct token){TOKEN_WORD, column->name, strlen(column->name)};
+        token_text(&query->nodes[node].token, output->name, sizeof output->name);
+    }
+    return true;
+}
+
+/* psql heads a column with the name of its column or function, mysql with what was typed. */
+static bool column_read(struct query *query)
+{
+    struct tell *tell = query->tell;
+    struct token typed = {TOKEN_SIGN, tell->token.at, 0};
+    if (tell_takes(tell, "*"))
+        return query_all_columns(query);
+    struct output *output = output_add(query, &query->columns, query_expression(query));
+    if (output == NULL)
+        return false;
+    if (tell_takes(tell, "AS") ||
+        (tell->token.type == TOKEN_WORD && !tell_is_one_of(tell, reserved)))
+        return tell_name(tell, output->name);
+    const struct node *node = &query->nodes[output->node];
+    typed.bytes = (size_t)(tell->behind - typed.at);
+    if (node->type == NODE_COLUMN ||
+        (!tell->mysql && node->type <= NODE_SUM && node->type != NODE_VALUE))
+        typed = node->token;
+    else if (!tell->mysql)
+        typed = (struct token){TOKEN_SIGN, "?column?", strlen("?column?")};
+    token_text(&typed, output->name, sizeof output->name);
+    for (char *c = output->name; *c != 0 && !tell->mysql; c++)
+        *c = ascii_lower(*c);
+    return true;
+}
+
+/* In GROUP BY and ORDER BY a number or a name may stand for a column of the answer. */
+static uint8_t key_read(struct query *query)
+{
+    uint8_t node = query_expression(query);
+    const struct node *key = &query->nodes[node];
+    struct datum place = {0};
+    char name[TELL_NAME_BYTES];
+    if (node == 0)
+        return 0;
+    token_text(&key->token, name, sizeof name);
+    if (key->type == NODE_VALUE && key->number == DATUM_NUMBER)
+        query_value(query, node, &place);
+    for (unsigned i = 0; i < query->columns.count; i++)
+        if (place.number == i + 1 || (key->type == NODE_COLUMN &&
+                                      tell_same(name, strlen(name), query->columns.at[i].name))) {
+            query->node_count--;
+            return query->columns.at[i].node;
+        }
+    if (place.type == DATUM_NULL)
+        return node;
+    return tell_fail(query->tell, key->token.at, "position {0} is not in select list",
+                     "1054 (42S22): Unknown column '{0}' in 'order clause'", name, NULL);
+}
+
+static void keys_read(struct query *query, struct outputs *keys)
+{
+    do {
+        struct output *key = output_add(query, keys, key_read(query));
+        if (key == NULL)
+            return;
+        if (keys == &query->order && !tell_takes(query->tell, "ASC"))
+            key->descending = tell_takes(query->tell, "DESC");
+    } while (tell_takes(query->tell, ","));
+}
+
+/* What follows FROM.  It is read before the columns, which depend on it. */
+static bool from_read(struct query *query)
+{
+    struct tell *tell = query->tell;
+    char name[TELL_NAME_BYTES], alias[TELL_NAME_BYTES];
+    const char *at = tell->token.at;
+    if (tell_takes(tell, "(") || !tell_last_name(tell, name))
+        return tell_fail_syntax(tell);
+    if (tell_takes(tell, "AS") ||
+        (tell->token.type == TOKEN_WORD && !tell_is_one_of(tell, reserved)))
+        tell_name(tell, alias);
+    if (tell_is(tell, ",") || tell_is(tell, "("))
+        return tell_fail_lab(tell, ERROR_SQL_NOT_SIMULATED,
+                             tell_is(tell, ",") ? "JOIN" : "FROM f()");
+    query->view = tell_view(tell, name);
+    return query->view != NULL || query_from_table(query, name, at);
+}
+
+bool query_read(struct query *query)
+{
+    struct tell *tell = query->tell;
+    const struct token first = tell->token;
+    for (int depth = 0; tell->token.type != TOKEN_END && !tell_is(tell, ";") &&
+                        (depth != 0 || !tell_is(tell, "FROM"));
+         tell_next(tell))
+        depth += tell_is(tell, "(") - tell_is(tell, ")");
+    bool from = tell_takes(tell, "FROM");
+    if (from && !from_read(query))
+        return false;
+    const struct token rest = tell->token;
+    tell->token = first;
+    while (column_read(query) && tell_takes(tell, ","))
+        continue;
+    if (from && tell_needs(tell, "FROM"))
+        tell->token = rest;
+    if (tell_takes(tell, "WHERE"))
+        query->where = query_expression(query);
+    if (tell_takes(tell, "GROUP BY"))
+        keys_read(query, &query->groups);
+    if (tell_takes(tell, "ORDER BY"))
+        keys_read(query, &query->order);
+    if (tell_takes(tell, "LIMIT") && (tell->token.type == TOKEN_NUMBER || tell_fail_syntax(tell))) {
+        struct datum limit;
+        query_value(query, literal(query, DATUM_NUMBER), &limit);
+        query->limit = (uint64_t)limit.number;
+    }
+    return !tell->failed && tell_ends(tell);
+}

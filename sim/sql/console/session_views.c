@@ -1,0 +1,356 @@
+/* The views of sessions and their locks: pg_stat_activity, pg_locks, processlist, innodb_trx. */
+#include "sim/sql/lock_queue.h"
+#include "sim/sql/named_locks.h"
+#include "sim/sql/query.h"
+#include "sim/sql/console/internal.h"
+
+enum field {
+    FIELD_PID,
+    FIELD_DATABASE,
+    FIELD_USER,
+    FIELD_APPLICATION,
+    FIELD_HOST,
+    FIELD_BACKEND_TYPE,
+    FIELD_OPENED,
+    FIELD_TRANSACTION_START,
+    FIELD_QUERY_START,
+    FIELD_STATE_CHANGE,
+    FIELD_WAIT_TYPE,
+    FIELD_WAIT,
+    FIELD_STATE,
+    FIELD_QUERY,
+    FIELD_COMMAND,
+    FIELD_TIME,
+    FIELD_THREAD_STATE,
+    FIELD_INFO,
+    FIELD_TRX_STATE,
+    FIELD_WAIT_START,
+    FIELD_ROWS_LOCKED,
+    FIELD_ROWS_CHANGED,
+    FIELD_LOCK_TYPE,
+    FIELD_RELATION,
+    FIELD_TUPLE,
+    FIELD_MODE,
+    FIELD_GRANTED
+};
+
+/* What each state is called. */
+static const struct {
+    const char *wait_type, *wait, *mysql, *mariadb;
+} states[] = {
+    [SESSION_LOGS_IN] = {"Client", "ClientRead", "login", "login"},
+    [SESSION_IDLE] = {"Client", "ClientRead", "", ""},
+    [SESSION_WAITS_TABLE] = {"Lock", "relation", "Waiting for table metadata lock",
+                             "Waiting for table metadata lock"},
+    [SESSION_WAITS_ROW] = {"Lock", "transactionid", "updating", "Updating"},
+    [SESSION_RUNS] = {NULL, NULL, "executing", "Sending data"},
+    [SESSION_SLEEPS] = {NULL, NULL, "executing", "Sending data"},
+    [SESSION_COMMITS] = {"IO", "WALSync", "waiting for handler commit", "Commit"},
+    [SESSION_WAITS_COPY] = {"IPC", "SyncRep", "Waiting for semi-sync ACK from replica",
+                            "Waiting for semi-sync ACK from slave"},
+};
+
+/* The row behind those of the sessions is the asker's own. */
+static uint64_t own_row(const struct tell *tell)
+{
+    return sql_of(tell->world, tell->id)->sessions.used + 1u;
+}
+
+static struct sql_session session_of(const struct tell *tell, uint64_t row)
+{
+    uint64_t now = tell->world->now_ns;
+    if (row != own_row(tell))
+        return *sql_session(tell->world, sql_of(tell->world, tell->id), (uint32_t)row);
+    return (struct sql_session){.pid = tell->pid,
+                                .state = SESSION_RUNS,
+                                .opened_ns = now,
+                                .transaction_ns = now,
+                                .statement_ns = now,
+                                .state_ns = now};
+}
+
+uint32_t tell_session_of(const struct tell *tell, uint64_t pid)
+{
+    uint32_t likely = tell->likely;
+    const struct sql *db = sql_of(tell->world, tell->id);
+    if (pid == 0 || pid == tell->pid)
+        return 0;
+    if (likely != 0 && likely <= db->sessions.used &&
+        sql_session(tell->world, db, likely)->pid == pid)
+        return likely;
+    for (uint32_t row = 1; row <= db->sessions.used; row++)
+        if (sql_session(tell->world, db, row)->pid == pid)
+            return row;
+    return 0;
+}
+
+static uint64_t session_next(struct tell *tell, uint64_t row)
+{
+    while (++row <= own_row(tell)) {
+        unsigned state = session_of(tell, row).state;
+        if (state != SESSION_FREE && (state != SESSION_LOGS_IN || tell->mysql))
+            return row;
+    }
+    return 0;
+}
+
+static bool is_at_work(const struct sql_session *session)
+{
+    return session->state > SESSION_IDLE;
+}
+
+/* InnoDB hears of a transaction with its first row: not while it waits for its table. */
+static uint64_t transaction_next(struct tell *tell, uint64_t row)
+{
+    while (++row < own_row(tell)) {
+        const struct sql_session session = session_of(tell, row);
+        if (session.state != SESSION_FREE && session.state != SESSION_WAITS_TABLE &&
+            (session.in_transaction || is_at_work(&session)))
+            return row;
+    }
+    return 0;
+}
+
+static const char *statement_words(unsigned type, bool mysql)
+{
+    switch (type) {
+    case SQL_BEGIN:
+        return "BEGIN";
+    case SQL_COMMIT:
+        return "COMMIT";
+    case SQL_ROLLBACK:
+        return "ROLLBACK";
+    case SQL_SELECT:
+        return "SELECT * FROM {0} WHERE id={1}";
+    case SQL_INSERT:
+        return mysql ? "INSERT INTO {0} VALUES (?)" : "INSERT INTO {0} VALUES ($1)";
+    case SQL_UPDATE:
+        return "UPDATE {0} SET n=n+1 WHERE id={1}";
+    case SQL_DELETE:
+        return "DELETE FROM {0} WHERE id={1}";
+    case SQL_ALTER:
+        return "ALTER TABLE {0} ADD note text";
+    case SQL_LOCK:
+        return mysql ? "LOCK TABLES {0} WRITE" : "LOCK TABLE {0}";
+    case SQL_DROP:
+        return "DROP TABLE {0}";
+    case SQL_RESET:
+        return "DISCARD ALL";
+    default:
+        return "";
+    }
+}
+
+static void query_put(const struct tell *tell, const struct sql_session *session,
+                      struct datum *datum)
+{
+    char key[24];
+    struct text text = datum_text(datum), number = TEXT(key);
+    const char *const arguments[4] = {sql_table_name(tell->world, session->statement.sql.table),
+                                      key};
+    text_add_u64(&number, session->statement.sql.key);
+    if (named_lock_is_statement(session)) {
+        named_lock_append_statement(&text, tell->world, sql_dialect_of(tell->world, tell->id),
+                                    session);
+        return;
+    }
+    if (session->pid != tell->pid) {
+        const char *dump = tell->mysql ? "SELECT * FROM {0}" : "COPY {0} TO stdout";
+        text_add_template(
+            &text, session->dumps ? dump : statement_words(session->statement.type, tell->mysql),
+            arguments);
+        return;
+    }
+    /* The asker's own would make the column as wide as it is long. */
+    struct token own = {TOKEN_SIGN, tell->statement, strcspn(tell->statement, ";\\")};
+    token_text(&own, datum->text, TELL_NAME_BYTES);
+}
+
+static const char *state_words(const struct sql_session *session)
+{
+    return is_at_work(session)       ? "active"
+           : session->aborted        ? "idle in transaction (aborted)"
+           : session->in_transaction ? "idle in transaction"
+                                     : "idle";
+}
+
+static const char *wait_words(const struct tell *tell, uint32_t row, unsigned state)
+{
+    const struct lock_set set = lock_set_of(tell->world, tell->id);
+    if (state == SESSION_WAITS_TABLE &&
+        named_lock_is_statement(sql_session(tell->world, sql_of(tell->world, tell->id), row)))
+        return "advisory";
+    uint32_t wanted = state == SESSION_WAITS_ROW ? locker_at(&set, row)->wanted : 0;
+    return wanted != 0 && claim_at(&set, wanted)->step == ROW_QUEUED ? "tuple" : states[state].wait;
+}
+
+static const char *words_of(const struct tell *tell, const struct sql_session *session,
+                            unsigned field)
+{
+    const struct component *peer = component_at(tell->world, session->peer);
+    bool person = session->peer == 0;
+    if (session->applier != 0 && field == FIELD_BACKEND_TYPE)
+        return "startup";
+    if (session->applier != 0 && field == FIELD_STATE)
+        return NULL;
+    if (session->applier != 0 && field >= FIELD_USER && field <= FIELD_HOST)
+        return field == FIELD_USER && tell->mysql ? "system user" : "";
+    switch (field) {
+    case FIELD_DATABASE:
+        return "app";
+    case FIELD_USER:
+        return !person ? "app" : tell->mysql ? "root" : "postgres";
+    case FIELD_APPLICATION:
+        return session->dumps ? "pg_dump" : person ? "psql" : peer->name;
+    case FIELD_HOST:
+        return !person       ? component_at(tell->world, peer->machine)->name
+               : tell->mysql ? "localhost"
+                             : NULL;
+    case FIELD_BACKEND_TYPE:
+        return "client backend";
+    case FIELD_WAIT_TYPE:
+        return states[session->state].wait_type;
+    case FIELD_STATE:
+        return state_words(session);
+    case FIELD_COMMAND:
+        return is_at_work(session) ? "Query" : session->state == SESSION_IDLE ? "Sleep" : "Connect";
+    case FIELD_THREAD_STATE:
+        if (session->state == SESSION_WAITS_TABLE && named_lock_is_statement(session))
+            return "User lock";
+        if (session->statement.type == SQL_ALTER && session->state == SESSION_SLEEPS)
+            return session->statement.sql.key == LOCK_NO_WRITE ? "copy to tmp table"
+                                                               : "altering table";
+        return tell->mariadb ? states[session->state].mariadb : states[session->state].mysql;
+    case FIELD_TRX_STATE:
+        return session->state == SESSION_WAITS_ROW ? "LOCK WAIT"
+               : session->state >= SESSION_COMMITS ? "COMMITTING"
+                                                   : "RUNNING";
+    default:
+        return NULL;
+    }
+}
+
+static void session_cell(struct tell *tell, uint64_t row, unsigned field, struct datum *datum)
+{
+    const struct sql_session session = session_of(tell, row);
+    struct lock_claim wait;
+    bool works = is_at_work(&session);
+    tell->likely = (uint32_t)row;
+    if (field == FIELD_PID)
+        datum_put(datum, DATUM_NUMBER, session.pid);
+    else if (field == FIELD_OPENED)
+        datum_put(datum, DATUM_TIME, session.opened_ns);
+    else if (field == FIELD_TRANSACTION_START && (works || session.in_transaction))
+        datum_put(datum, DATUM_TIME,
+                  session.in_transaction ? session.transaction_ns : session.statement_ns);
+    else if (field == FIELD_QUERY_START && (works || session.statement.type != 0))
+        datum_put(datum, DATUM_TIME, session.statement_ns);
+    else if (field == FIELD_STATE_CHANGE)
+        datum_put(datum, DATUM_TIME, works ? session.statement_ns : session.state_ns);
+    else if (field == FIELD_TIME)
+        datum_put(datum, DATUM_NUMBER,
+                  (tell->world->now_ns - (works ? session.statement_ns : session.state_ns)) /
+                      SECOND_NS);
+    else if (field == FIELD_WAIT)
+        datum_put_text(datum, wait_words(tell, (uint32_t)row, session.state));
+    else if (field == FIELD_QUERY || (field == FIELD_INFO && works))
+        query_put(tell, &session, datum);
+    else if (field == FIELD_WAIT_START &&
+             locks_wait_of(tell->world, tell->id, (uint32_t)row, &wait))
+        datum_put(datum, DATUM_TIME, wait.since_ns);
+    else if (field == FIELD_ROWS_LOCKED)
+        datum_put(datum, DATUM_NUMBER, query_rows_locked(tell->world, tell->id, (uint32_t)row));
+    else if (field == FIELD_ROWS_CHANGED)
+        datum_put(datum, DATUM_NUMBER, query_changes(tell->world, tell->id, (uint32_t)row));
+    else
+        datum_put_text(datum, words_of(tell, &session, field));
+}
+
+/* PostgreSQL keeps a row's lock in the row: pg_locks has only those who wait for it. */
+static uint64_t claim_next(struct tell *tell, uint64_t row)
+{
+    const struct lock_set set = lock_set_of(tell->world, tell->id);
+    while (++row <= set.locks->claims.used) {
+        const struct claim *claim = claim_at(&set, (uint32_t)row);
+        if (claim->session != 0 &&
+            (!lock_is_on_rows(claim->mode) || locker_at(&set, claim->session)->wanted == row))
+            return row;
+    }
+    return 0;
+}
+
+static void claim_cell(struct tell *tell, uint64_t row, unsigned field, struct datum *datum)
+{
+    static const char *const modes[] = {"", "AccessShareLock", "RowExclusiveLock",
+                                        "AccessExclusiveLock", "ShareLock"};
+    const struct lock_set set = lock_set_of(tell->world, tell->id);
+    const struct claim *claim = claim_at(&set, (uint32_t)row);
+    const struct lock_thing *thing = thing_at(&set, claim->thing);
+    bool waits = locker_at(&set, claim->session)->wanted == row;
+    bool of_row = lock_is_on_rows(claim->mode), tuple = of_row && claim->step == ROW_QUEUED;
+    const bool is_named = claim_is_named(&set, (uint32_t)row);
+    if (is_named && (field == FIELD_LOCK_TYPE || field == FIELD_RELATION))
+        datum_put_text(datum, field == FIELD_LOCK_TYPE ? "advisory" : NULL);
+    else if (field == FIELD_LOCK_TYPE)
+        datum_put_text(datum, tuple ? "tuple" : of_row ? "transactionid" : "relation");
+    else if (field == FIELD_RELATION)
+        datum_put_text(datum, of_row && !tuple ? NULL : sql_table_name(tell->world, thing->table));
+    else if (field == FIELD_TUPLE)
+        datum_put(datum, tuple ? DATUM_NUMBER : DATUM_NULL, tuple ? thing->key : 0);
+    else if (field == FIELD_MODE)
+        datum_put_text(datum, tuple || is_named ? "ExclusiveLock"
+                                                : modes[of_row ? LOCK_ROW : claim->mode]);
+    else if (field == FIELD_GRANTED)
+        datum_put(datum, DATUM_BOOLEAN, !waits);
+    else if (field != FIELD_WAIT_START || waits)
+        session_cell(tell, claim->session, field, datum);
+}
+
+static const struct view_column activity[] = {{"datname", FIELD_DATABASE, true},
+                                              {"pid", FIELD_PID, false},
+                                              {"usename", FIELD_USER, true},
+                                              {"application_name", FIELD_APPLICATION, false},
+                                              {"client_addr", FIELD_HOST, true},
+                                              {"client_hostname", FIELD_HOST, true},
+                                              {"backend_start", FIELD_OPENED, true},
+                                              {"xact_start", FIELD_TRANSACTION_START, false},
+                                              {"query_start", FIELD_QUERY_START, true},
+                                              {"state_change", FIELD_STATE_CHANGE, true},
+                                              {"wait_event_type", FIELD_WAIT_TYPE, false},
+                                              {"wait_event", FIELD_WAIT, true},
+                                              {"state", FIELD_STATE, false},
+                                              {"query", FIELD_QUERY, false},
+                                              {"backend_type", FIELD_BACKEND_TYPE, true},
+                                              {0}};
+static const struct view_column locks[] = {{"locktype", FIELD_LOCK_TYPE, false},
+                                           {"relation", FIELD_RELATION, false},
+                                           {"tuple", FIELD_TUPLE, true},
+                                           {"pid", FIELD_PID, false},
+                                           {"mode", FIELD_MODE, false},
+                                           {"granted", FIELD_GRANTED, false},
+                                           {"waitstart", FIELD_WAIT_START, false},
+                                           {0}};
+static const struct view_column processes[] = {{"Id", FIELD_PID, false},
+                                               {"User", FIELD_USER, false},
+                                               {"Host", FIELD_HOST, false},
+                                               {"db", FIELD_DATABASE, false},
+                                               {"Command", FIELD_COMMAND, false},
+                                               {"Time", FIELD_TIME, false},
+                                               {"State", FIELD_THREAD_STATE, false},
+                                               {"Info", FIELD_INFO, false},
+                                               {0}};
+static const struct view_column transactions[] = {{"trx_state", FIELD_TRX_STATE, false},
+                                                  {"trx_started", FIELD_TRANSACTION_START, false},
+                                                  {"trx_wait_started", FIELD_WAIT_START, false},
+                                                  {"trx_mysql_thread_id", FIELD_PID, false},
+                                                  {"trx_query", FIELD_INFO, false},
+                                                  {"trx_rows_locked", FIELD_ROWS_LOCKED, false},
+                                                  {"trx_rows_modified", FIELD_ROWS_CHANGED, true},
+                                                  {0}};
+
+const struct view tell_session_views[] = {
+    {"pg_stat_activity", IN_POSTGRES, activity, session_next, session_cell},
+    {"pg_locks", IN_POSTGRES, locks, claim_next, claim_cell},
+    {"processlist", IN_INNODB, processes, session_next, session_cell},
+    {"innodb_trx", IN_INNODB, transactions, transaction_next, session_cell},
+    {0}};

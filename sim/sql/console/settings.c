@@ -1,0 +1,366 @@
+/* Settings by their real names: SHOW, SET GLOBAL, ALTER SYSTEM. */
+#include "sim/engine/parameter_number.h"
+#include "sim/sql/sql.h"
+#include "sim/sql/console/internal.h"
+
+#define KIB            1024ull
+#define ISOLATION      "transaction_isolation"
+#define WRITER_THREADS "innodb_log_writer_threads" /* MariaDB does not have it. */
+
+/* What no parameter changes. */
+static const struct {
+    const char *name, *value;
+    unsigned in;
+} fixed[] = {{"server_version", "15.20", IN_POSTGRES},
+             {"wal_level", "replica", IN_POSTGRES},
+             {"version", "8.4.2", IN_MYSQL},
+             {"version", "10.11.19-MariaDB", IN_MARIADB},
+             {"transaction_read_only", NULL, IN_POSTGRES}};
+#define FIXED (sizeof fixed / sizeof fixed[0])
+
+static const char of_the_lab[] =
+    "statement_cost connection_memory recovery_speed startup replicaof archive_to "
+    "source_connect_retry row_cost";
+static const char at_start[] = "max_connections superuser_reserved_connections archive_mode";
+/* The real programs have these: to call them unknown would be a lie. */
+static const char left_out[] =
+    "shared_buffers work_mem maintenance_work_mem effective_cache_size wal_buffers wal_keep_size "
+    "min_wal_size max_wal_senders max_replication_slots archive_command full_page_writes "
+    "autovacuum "
+    "commit_delay hot_standby data_directory log_min_duration_statement log_lock_waits timezone "
+    "innodb_buffer_pool_size innodb_flush_method binlog_format binlog_expire_logs_seconds "
+    "gtid_mode "
+    "server_id max_allowed_packet interactive_timeout thread_cache_size slow_query_log "
+    "long_query_time sql_mode autocommit datadir max_execution_time";
+
+/* In the largest unit that leaves nothing over. */
+static void postgres_add(struct text *text, uint64_t value, bool is_time)
+{
+    static const struct {
+        uint64_t times;
+        const char *name;
+    } units[2][5] = {{{KIB * KIB * KIB * KIB, "TB"},
+                      {KIB * KIB * KIB, "GB"},
+                      {KIB * KIB, "MB"},
+                      {KIB, "kB"},
+                      {1, "B"}},
+                     {{86400000, "d"}, {3600000, "h"}, {60000, "min"}, {1000, "s"}, {1, "ms"}}};
+    unsigned i = 0;
+    while (value % units[is_time][i].times != 0)
+        i++;
+    text_add_u64(text, value / units[is_time][i].times);
+    text_add(text, value != 0 ? units[is_time][i].name : "");
+}
+
+static const char *const isolation_levels[][2] = {{"read committed", "READ-COMMITTED"},
+                                                  {"repeatable read", "REPEATABLE-READ"},
+                                                  {"serializable", "SERIALIZABLE"},
+                                                  {"read uncommitted", "READ-UNCOMMITTED"}};
+
+static void parameter_show(const struct tell *tell, unsigned place, struct datum *datum)
+{
+    const struct parameter *row = &component_kind(tell->world, tell->id)->parameters[place];
+    uint64_t value = parameter_get(tell->world, tell->id, place);
+    bool is_ns = row->unit == UNIT_SECONDS || row->unit == UNIT_DURATION;
+    bool is_size = row->unit == UNIT_BYTES || row->unit == UNIT_MEGABYTES;
+    struct text text = datum_text(datum);
+    if (strcmp(row->name, ISOLATION) == 0)
+        text_add(&text, isolation_levels[value][tell->mysql]);
+    else if (row->unit == UNIT_BOOLEAN)
+        text_add(&text, tell->mysql ? (value ? "ON" : "OFF") : (value ? "on" : "off"));
+    else if (value > INT64_MAX ||
+             !(is_ns || is_size || row->unit == UNIT_MS || row->unit == UNIT_COUNT))
+        parameter_add(&text, tell->world, row, value);
+    else if (tell->mysql || row->unit == UNIT_COUNT)
+        text_add_u64(&text, is_ns ? value / SECOND_NS : value);
+    else
+        postgres_add(&text, is_ns ? value / MS_NS : value, !is_size);
+}
+
+static void fixed_show(const struct tell *tell, size_t i, struct datum *datum)
+{
+    const struct sql *db = sql_of(tell->world, tell->id);
+    const char *read_only = db->replication.standby || db->set.read_only ? "on" : "off";
+    datum_put_text(datum, fixed[i].value != NULL ? fixed[i].value : read_only);
+}
+
+/* FIXED: there is none. */
+static size_t fixed_find(const struct tell *tell, const char *name)
+{
+    size_t i = 0;
+    while (i < FIXED && !(tell_is_in(tell, fixed[i].in) && text_same_key(fixed[i].name, name)))
+        i++;
+    return i;
+}
+
+/* -1 with the error. */
+static int parameter_need(struct tell *tell, const char *name)
+{
+    int place = parameter_find(component_kind(tell->world, tell->id), name);
+    if (place >= (int)restart_first_row(component_kind(tell->world, tell->id)) ||
+        (!tell->mysql && text_same_key(name, "read_only")))
+        place = -1;
+    if (place < 0 && (tell_is_listed(name, left_out) || fixed_find(tell, name) != FIXED))
+        tell_fail_lab(tell, ERROR_SQL_NOT_SIMULATED, name);
+    else if (place < 0)
+        tell_fail(tell, NULL, "unrecognized configuration parameter \"{0}\"",
+                  "1193 (HY000): Unknown system variable '{0}'", name, NULL);
+    return place;
+}
+
+bool tell_setting(struct tell *tell, const char *name, struct datum *datum)
+{
+    size_t i = fixed_find(tell, name);
+    int place = i == FIXED ? parameter_need(tell, name) : -1;
+    if (i != FIXED)
+        fixed_show(tell, i, datum);
+    else if (place >= 0)
+        parameter_show(tell, (unsigned)place, datum);
+    return !tell->failed;
+}
+
+/* --- as a view: the parameters, then what is fixed; in the order of their names ----------------
+ */
+
+static const char *setting_name(const struct tell *tell, uint64_t row)
+{
+    const struct kind *kind = component_kind(tell->world, tell->id);
+    if (row > kind->parameter_count)
+        return tell_is_in(tell, fixed[row - 1 - kind->parameter_count].in)
+                   ? fixed[row - 1 - kind->parameter_count].name
+                   : NULL;
+    if (row > restart_first_row(kind) ||
+        tell_is_listed(kind->parameters[row - 1].name, of_the_lab) ||
+        (tell->mariadb && strcmp(kind->parameters[row - 1].name, WRITER_THREADS) == 0))
+        return NULL;
+    for (const struct old_name *old = kind->old_names; tell->mariadb && old->name != NULL; old++)
+        if (old->parameter == row - 1)
+            return old->name; /* MariaDB has kept it */
+    return kind->parameters[row - 1].name;
+}
+
+static uint64_t setting_next(struct tell *tell, uint64_t row)
+{
+    const char *after = row != 0 ? setting_name(tell, row) : "", *least = NULL;
+    uint64_t next = 0;
+    for (row = 1; row <= component_kind(tell->world, tell->id)->parameter_count + FIXED; row++) {
+        const char *name = setting_name(tell, row);
+        if (name != NULL && strcmp(name, after) > 0 && (least == NULL || strcmp(name, least) < 0)) {
+            least = name;
+            next = row;
+        }
+    }
+    return next;
+}
+
+static void setting_cell(struct tell *tell, uint64_t row, unsigned field, struct datum *datum)
+{
+    if (field == 0)
+        datum_put_text(datum, setting_name(tell, row));
+    else
+        tell_setting(tell, setting_name(tell, row), datum);
+}
+
+static const struct view_column settings[] = {{"name", 0, false}, {"setting", 1, false}, {0}};
+const struct view_column tell_variable_columns[] = {
+    {"Variable_name", 0, false}, {"Value", 1, false}, {"Variable_value", 1, true}, {0}};
+const struct view tell_setting_views[] = {
+    {"pg_settings", IN_POSTGRES, settings, setting_next, setting_cell},
+    {"global_variables", IN_INNODB, tell_variable_columns, setting_next, setting_cell},
+    {0}};
+
+/* --- changes ---------------------------------------------------------------------------------- */
+
+static bool value_read(struct tell *tell, char words[TELL_TEXT_BYTES], bool *is_default)
+{
+    if (!tell_takes(tell, "=") && !tell_takes(tell, ": =") && !tell_needs(tell, "TO"))
+        return false;
+    *is_default = tell_is(tell, "DEFAULT");
+    struct token value = tell->token;
+    if (tell_takes(tell, "-"))
+        value.bytes = (size_t)(tell->token.at + tell->token.bytes - value.at);
+    if (tell->token.type == TOKEN_END || tell->token.type >= TOKEN_OPEN)
+        return tell_fail_syntax(tell);
+    token_text(&value, words, TELL_TEXT_BYTES);
+    tell_next(tell);
+    return tell_ends(tell);
+}
+
+static uint64_t *values_of(const struct tell *tell, bool file)
+{
+    const struct component *component = component_at(tell->world, tell->id);
+    return arena_at(&tell->world->region, file ? component->file : component->running);
+}
+
+static const struct parameter *row_of(const struct tell *tell, unsigned place)
+{
+    return &component_kind(tell->world, tell->id)->parameters[place];
+}
+
+static bool value_take(struct tell *tell, unsigned place, const char *words, uint64_t *value)
+{
+    const struct kind *kind = component_kind(tell->world, tell->id);
+    const struct parameter *row = row_of(tell, place);
+    uint64_t values[PARAMETERS_MOST];
+    char lower[TELL_TEXT_BYTES];
+    struct error error;
+    text_add_lower(&TEXT_CLEARED(lower), words);
+    if (!tell->mysql && strcmp(row->name, ISOLATION) == 0 && strchr(lower, ' ') != NULL)
+        *strchr(lower, ' ') = '-';
+    if (row->unit == UNIT_BOOLEAN)
+        words = tell_is_listed(words, "1 on true")     ? "yes"
+                : tell_is_listed(words, "0 off false") ? "no"
+                                                       : lower;
+    if (parameter_parse(tell->world, row, row->unit == UNIT_CHOICE ? lower : words, value,
+                        &error)) {
+        memcpy(values, values_of(tell, true), kind->parameter_count * sizeof values[0]);
+        values[place] = *value;
+        if (kind->check == NULL || kind->check(tell->world, tell->id, values, &error))
+            return true;
+        if (row->unit == UNIT_TEXT)
+            string_give(tell->world, (ref)*value);
+    }
+    return tell_fail(tell, NULL, "invalid value for parameter \"{0}\": \"{1}\"",
+                     "1231 (42000): Variable '{0}' can't be set to the value of '{1}'", row->name,
+                     words);
+}
+
+static uint64_t value_copy(const struct tell *tell, unsigned place, uint64_t value)
+{
+    return row_of(tell, place)->unit == UNIT_TEXT
+               ? string_take(tell->world, string_at(tell->world, (ref)value))
+               : value;
+}
+
+/* The value belongs to the file or the process from now on. */
+static void value_put(struct tell *tell, unsigned place, uint64_t value, bool file)
+{
+    const struct kind *kind = component_kind(tell->world, tell->id);
+    bool is_text = row_of(tell, place)->unit == UNIT_TEXT;
+    if (is_text)
+        string_give(tell->world, (ref)values_of(tell, file)[place]);
+    values_of(tell, file)[place] = value;
+    parameter_mark_written(tell->world, tell->id, place);
+    if (file)
+        return;
+    trace(tell->world, tell->id, TRACE_SET, parameter_number(tell->world, tell->id, place),
+          is_text ? 0 : value);
+    if (kind->changed != NULL)
+        kind->changed(tell->world, tell->id, place);
+}
+
+static void changes_end(const struct tell *tell)
+{
+    const struct kind *kind = component_kind(tell->world, tell->id);
+    if (kind->settled != NULL)
+        kind->settled(tell->world, tell->id);
+}
+
+static void change_note(struct tell *tell, const char *name, unsigned place)
+{
+    const char *own = setting_name(tell, place + 1);
+    if (text_same_key(name, "innodb_rollback_on_timeout"))
+        tell_note(tell, "1238 (HY000)", "edit my.cnf and restart to set", name);
+    else if (!tell->mariadb && text_same_key(name, "innodb_log_file_size"))
+        tell_note(tell, "1238 (HY000)", "use", own);
+    else if (tell->mariadb && own != NULL && !text_same_key(name, own))
+        tell_note(tell, "1193 (HY000)", "use", own);
+    else if (tell->mariadb && text_same_key(name, WRITER_THREADS))
+        tell_note(tell, "1193 (HY000)", "only MySQL has", name);
+}
+
+static bool change(struct tell *tell, bool resets, bool running, bool file)
+{
+    char name[TELL_NAME_BYTES], words[TELL_TEXT_BYTES];
+    uint64_t value;
+    if (!tell_name(tell, name) || !(resets ? tell_ends(tell) : value_read(tell, words, &resets)))
+        return false;
+    int found = parameter_need(tell, name);
+    if (found < 0)
+        return false;
+    unsigned place = (unsigned)found;
+    const struct parameter *row = row_of(tell, place);
+    if (running && (!row->running || strcmp(row->name, "log_bin") == 0))
+        return tell_fail(tell, NULL, "", "1238 (HY000): Variable '{0}' is a read only variable",
+                         name, NULL);
+    if (!value_take(tell, place, resets ? row->initial : words, &value))
+        return false;
+    if (running && file)
+        value_put(tell, place, value_copy(tell, place, value), true);
+    value_put(tell, place, value, !running);
+    if (running)
+        changes_end(tell);
+    tell_done(tell, "ALTER SYSTEM");
+    if (running)
+        change_note(tell, name, place);
+    return true;
+}
+
+bool tell_alter_system(struct tell *tell)
+{
+    bool resets = tell_takes(tell, "RESET");
+    return (resets || tell_needs(tell, "SET")) && change(tell, resets, false, true);
+}
+
+/* Of a session's own settings one matters before the session ends: how long an ALTER waits. */
+static bool session_set(struct tell *tell)
+{
+    char name[TELL_NAME_BYTES], words[TELL_TEXT_BYTES];
+    bool is_default;
+    uint64_t value;
+    if (!tell_name(tell, name) || !value_read(tell, words, &is_default))
+        return false;
+    int place = parameter_need(tell, name);
+    if (place < 0)
+        return false;
+    if (!text_same_key(name, tell->mysql ? "lock_wait_timeout" : "lock_timeout"))
+        return tell_fail_lab(tell, ERROR_SQL_SESSION_SETTING, name);
+    if (!value_take(tell, (unsigned)place,
+                    is_default ? row_of(tell, (unsigned)place)->initial : words, &value))
+        return false;
+    tell->lock_timeout_ns = row_of(tell, (unsigned)place)->unit == UNIT_MS ? value * MS_NS : value;
+    return tell_done(tell, "SET");
+}
+
+bool tell_set(struct tell *tell)
+{
+    bool dotted = tell->mysql && tell_takes(tell, "@@");
+    bool global = tell->mysql && tell_is(tell, "GLOBAL");
+    bool both = tell_is_in(tell, IN_MYSQL) && tell_is(tell, "PERSIST");
+    bool file = tell_is_in(tell, IN_MYSQL) && tell_is(tell, "PERSIST_ONLY");
+    if (global || both || file || tell_is_one_of(tell, "SESSION LOCAL")) {
+        tell_next(tell);
+        if (dotted && !tell_needs(tell, "."))
+            return false;
+    }
+    return global || both || file ? change(tell, false, !file, !global) : session_set(tell);
+}
+
+static void reload_note(struct tell *tell, const char *name, const char *words)
+{
+    char line[160];
+    TEXT_TEMPLATE(&TEXT_CLEARED(line), words, name);
+    sql_note(tell->world, tell->id, line);
+}
+
+void tell_reload(struct tell *tell)
+{
+    sql_note(tell->world, tell->id, "received SIGHUP, reloading configuration files");
+    for (unsigned place = 0; place < restart_first_row(component_kind(tell->world, tell->id));
+         place++) {
+        const struct parameter *row = row_of(tell, place);
+        uint64_t file = values_of(tell, true)[place], running = values_of(tell, false)[place];
+        if (row->unit == UNIT_TEXT ? strcmp(string_at(tell->world, (ref)file),
+                                            string_at(tell->world, (ref)running)) == 0
+                                   : file == running)
+            continue;
+        if (!row->running || tell_is_listed(row->name, at_start)) {
+            reload_note(tell, row->name,
+                        "parameter \"{0}\" cannot be changed without restarting the server");
+            continue;
+        }
+        value_put(tell, place, value_copy(tell, place, file), false);
+        reload_note(tell, row->name, "parameter \"{0}\" changed");
+    }
+    changes_end(tell);
+}

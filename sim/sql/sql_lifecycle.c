@@ -1,0 +1,338 @@
+/*
+ * The life of a database's process: its start, the recovery after a crash, and the ways to end.
+ *
+ * While it recovers PostgreSQL answers each connection with 57P03; MySQL's port is not open yet
+ * (db.pg.recovery, db.innodb.recovery).
+ */
+#include "sim/sql/sql_internal.h"
+
+#define BACKLOG 1024u
+
+static void say(struct world *world, uint32_t id, const char *postgres, const char *mysql)
+{
+    const char *words = is_postgres(sql_of(world, id)) ? postgres : mysql;
+    if (words != NULL)
+        sql_note(world, id, words);
+}
+
+void sql_note(struct world *world, uint32_t id, const char *words)
+{
+    static const char *const heads[SQL_DIALECTS] = {"LOG:  ", "[System] ", "[Note] "};
+    char line[240];
+    text_printf(&TEXT(line), "%s%s", heads[sql_of(world, id)->dialect], words);
+    component_log(world, id, line);
+}
+
+/* --- the end ---------------------------------------------------------------------------------- */
+
+/* Its processes are gone, and what only they had.  A power cut comes also when it is down. */
+void life_gone(struct world *world, uint32_t id, enum ledger_cause cause)
+{
+    struct sql *db = sql_of(world, id);
+    const bool ran = db->phase != SQL_DOWN;
+    if (cause != LOST_POWER)
+        tcp_process_ended(world, id);
+    db->phase = SQL_DOWN;
+    db->era++;
+    db->failing = db->restarts = 0;
+    db->stop = STOP_FAST;
+    db->memory = 0;
+    ledger_service(world, id, false, cause);
+    cpu_cancel_all(world, id);
+    disk_forget(world, id);
+    memory_give_all(world, id);
+    vector_clear(&world->region, &db->missed);
+    sessions_forget(world, id);
+    locks_clear(world, id);
+    persons_gone(world, id);
+    log_crash(world, id, cause);
+    if (ran)
+        replication_gone(world, id);
+}
+
+static void exits(struct world *world, uint32_t id, uint64_t status, enum ledger_cause cause)
+{
+    component_exit(world, id, status);
+    life_gone(world, id, cause);
+}
+
+void life_fail(struct world *world, uint32_t id, const char *line)
+{
+    struct sql *db = sql_of(world, id);
+    if (db->failing != 0)
+        return;
+    db->failing = 1;
+    component_log(world, id, line);
+    sql_after(world, id, 0, SQL_EVENT_FAILS);
+}
+
+static void ends(struct world *world, uint32_t id)
+{
+    struct sql *db = sql_of(world, id);
+    db->phase = SQL_ENDS;
+    if (!is_postgres(db))
+        tcp_unlisten(world, id);
+    sessions_end(world, id);
+    ledger_service(world, id, false, LOST_SHUTDOWN);
+    say(world, id, "shutting down", NULL);
+    sql_checkpoint(world, id);
+}
+
+void life_session_left(struct world *world, uint32_t id)
+{
+    const struct sql *db = sql_of(world, id);
+    if (db->phase == SQL_DRAINS && db->connections == 0)
+        sql_after(world, id, 0, SQL_EVENT_DRAINED);
+}
+
+void life_stop(struct world *world, uint32_t id)
+{
+    struct sql *db = sql_of(world, id);
+    const enum sql_stop how = (enum sql_stop)db->stop;
+    db->stop = STOP_FAST;
+    if (!component_at(world, id)->up || (db->phase == SQL_ENDS && how != STOP_IMMEDIATE))
+        return;
+    say(world, id,
+        how == STOP_FAST    ? "received fast shutdown request"
+        : how == STOP_SMART ? "received smart shutdown request"
+                            : "received immediate shutdown request",
+        "Normal shutdown");
+    if (how == STOP_IMMEDIATE || !sql_serves(db)) {
+        say(world, id, "database system is shut down", "Shutdown complete");
+        exits(world, id, 0, LOST_SHUTDOWN);
+    } else if (how == STOP_SMART && db->connections != 0) {
+        db->phase = SQL_DRAINS;
+    } else {
+        ends(world, id);
+    }
+}
+
+static void file_lose(struct world *world, uint32_t *file)
+{
+    if (*file != 0)
+        file_remove(world, *file);
+    *file = 0;
+}
+
+void life_lose_files(struct world *world, uint32_t id, enum ledger_cause cause)
+{
+    struct sql *db = sql_of(world, id);
+    sql_log_cut(world, id, 0, cause);
+    file_lose(world, &db->data_file);
+    file_lose(world, &db->spare_file);
+    tables_clear(world, db);
+    vector_clear(&world->region, &db->log.records);
+    vector_clear(&world->region, &db->log.wal.segments);
+    vector_clear(&world->region, &db->log.bin.segments);
+    db->log = (struct sql_log){.clean = 1};
+}
+
+void sql_disk_gone(struct world *world, uint32_t machine)
+{
+    for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
+        if (component_at(world, id)->machine == machine &&
+            sql_is_database(component_at(world, id)->kind))
+            life_lose_files(world, id, LOST_DISK);
+}
+
+void sql_shut(struct world *world, uint32_t id)
+{
+    struct sql *db = sql_of(world, id);
+    db->phase = SQL_SHUT;
+    if (!is_postgres(db))
+        tcp_unlisten(world, id);
+    sessions_end(world, id);
+    ledger_service(world, id, false, LOST_SHUTDOWN);
+}
+
+/* --- the start -------------------------------------------------------------------------------- */
+
+void sql_open(struct world *world, uint32_t id)
+{
+    struct sql *db = sql_of(world, id);
+    db->phase = SQL_UP;
+    db->restarts = 0;
+    tcp_listen(world, id, BACKLOG);
+    ledger_service(world, id, true, LOST_CAUSES);
+    say(world, id,
+        db->replication.standby != 0 ? "database system is ready to accept read-only connections"
+                                     : "database system is ready to accept connections",
+        db->dialect == SQL_MYSQL ? "mysqld: ready for connections."
+                                 : "mariadbd: ready for connections.");
+}
+
+static void opens(struct world *world, uint32_t id)
+{
+    struct sql *db = sql_of(world, id);
+    db->log.clean = db->log.lacked_room = 0;
+    db->log.checkpoint_began_ns = world->now_ns;
+    sql_open(world, id);
+    if (db->era > 1)
+        trace(world, id, TRACE_READY, world->now_ns - db->started_ns,
+              sql_table_of(world, id, 0).rows);
+    replication_start(world, id);
+}
+
+void life_make_files(struct world *world, uint32_t id)
+{
+    static const char *const names[SQL_DIALECTS][2] = {
+        {"base/16385/16391", "pg_wal/xlogtemp"},
+        {"app/data.ibd", "#innodb_redo/#ib_redo_tmp"},
+        {"app/data.ibd", "ib_logfile_tmp"}};
+    struct sql *db = sql_of(world, id);
+    if (db->data_file != 0)
+        return;
+    db->spare_file = file_create(world, id, names[db->dialect][1]);
+    db->data_file = db->spare_file == 0 ? 0 : file_create(world, id, names[db->dialect][0]);
+}
+
+/* False: it ends.  PostgreSQL that ended for want of a new segment needs one now. */
+static bool files_open(struct world *world, uint32_t id)
+{
+    const struct sql *db = sql_of(world, id);
+    uint64_t written;
+    life_make_files(world, id);
+    enum file_error error =
+        db->data_file == 0 ? FILE_FULL : file_append(world, db->data_file, 0, &written);
+    if (error == FILE_OK)
+        error = files_reserve(world, id, db->log.lacked_room != 0 ? WAL_SEGMENT_BYTES : 0);
+    if (error == FILE_FAILED)
+        life_fail(world, id,
+                  is_postgres(db)
+                      ? "FATAL:  could not read file \"global/pg_control\": Input/output error"
+                      : "[ERROR] InnoDB: Operating system error number 5 in a file operation.");
+    else if (error == FILE_FULL && is_postgres(db))
+        life_fail(world, id,
+                  "FATAL:  could not write to file \"pg_wal/xlogtemp.1\": No space left on device");
+    return db->failing == 0;
+}
+
+static const struct sql_segment *segment_with(const struct world *world, const struct sql *db,
+                                              uint64_t lsn)
+{
+    const struct sql_files *wal = &db->log.wal;
+    for (uint32_t i = wal->segments.count; i-- > 0;)
+        if (segment_at(world, wal, i)->begin <= lsn) /* The binary log may reach further. */
+            return lsn < segment_at(world, wal, i)->end ? segment_at(world, wal, i) : NULL;
+    return NULL;
+}
+
+/* A segment at a time: it is read, unless the page cache has it, and replayed on one core. */
+static void replays(struct world *world, uint32_t id, bool is_read)
+{
+    struct sql *db = sql_of(world, id);
+    const struct sql_segment *segment = segment_with(world, db, db->recovery_lsn);
+    const struct payload era = {.u32 = {db->era}};
+    if (db->recovery_lsn >= db->log.end) {
+        say(world, id, "redo done", "InnoDB: Apply batch completed!");
+        sql_log_replay(world, id, db->log.records.count);
+        sql_checkpoint(world, id);
+        return;
+    }
+    const uint64_t end = segment != NULL && segment->end < db->log.end ? segment->end : db->log.end;
+    const uint64_t bytes = end - db->recovery_lsn;
+    if (!is_read && segment != NULL && file_cold(world, segment->file) != 0) {
+        file_read(world, id, segment->file, bytes, SQL_EVENT_READ, 0);
+        return;
+    }
+    db->recovery_lsn = end;
+    cpu_run(world, id, bytes * (SECOND_NS / 1000) / db->set.recovery_speed * 1000,
+            SQL_EVENT_REPLAYED, &era);
+}
+
+static void booted(struct world *world, uint32_t id)
+{
+    struct sql *db = sql_of(world, id);
+    if (!files_open(world, id))
+        return;
+    log_begin_binlog(world, id);
+    if (db->log.clean != 0) {
+        sql_log_replay(world, id, db->log.records.count);
+        opens(world, id);
+        return;
+    }
+    db->phase = SQL_RECOVERS;
+    db->recovery_began_ns = world->now_ns;
+    db->recovery_lsn = db->log.checkpoint;
+    trace(world, id, TRACE_SQL_RECOVERS, db->log.end - db->log.checkpoint, 0);
+    say(world, id, "database system was not properly shut down; automatic recovery in progress",
+        "InnoDB: Starting crash recovery.");
+    replays(world, id, false);
+}
+
+void life_checkpointed(struct world *world, uint32_t id)
+{
+    struct sql *db = sql_of(world, id);
+    if (db->phase == SQL_RECOVERS) {
+        db->recovery_ns = world->now_ns - db->recovery_began_ns;
+        opens(world, id);
+        return;
+    }
+    db->log.clean = 1;
+    if (replication_holds_end(world, id)) {
+        sql_after(world, id, 10 * MS_NS, SQL_EVENT_DRAINED);
+        return;
+    }
+    log_begin_binlog(world, id); /* closing a binary log syncs it */
+    say(world, id, "database system is shut down", "Shutdown complete");
+    exits(world, id, 0, LOST_SHUTDOWN);
+}
+
+static void boots(struct world *world, uint32_t id)
+{
+    struct sql *db = sql_of(world, id);
+    db->phase = SQL_BOOTS;
+    db->started_ns = world->now_ns;
+    if (is_postgres(db))
+        tcp_listen(world, id, BACKLOG);
+    if (db->era++ == 0) /* what is added is up at once */
+        booted(world, id);
+    else
+        sql_after(world, id, db->set.startup_ns, SQL_EVENT_BOOTED);
+}
+
+void life_start(struct world *world, uint32_t id)
+{
+    struct sql *db = sql_of(world, id);
+    sql_settings_read(world, id);
+    if (is_postgres(db) && db->pids < component_pid(world, id))
+        db->pids = component_pid(world, id);
+    boots(world, id);
+}
+
+/* The postmaster lives on, and begins again as after any crash (db.pg.stop). */
+void sql_kill_backend(struct world *world, uint32_t id)
+{
+    if (!is_postgres(sql_of(world, id))) {
+        component_signal(world, id, SIGNAL_KILL);
+        return;
+    }
+    trace(world, id, TRACE_SQL_CRASHED, 0, 0);
+    sql_note(world, id, "server process was terminated by signal 9: Killed");
+    sql_note(world, id, "terminating any other active server processes");
+    sql_note(world, id, "all server processes terminated; reinitializing");
+    life_gone(world, id, LOST_KILL);
+    sql_of(world, id)->restarts = 1;
+    boots(world, id);
+    sql_settle(world, id);
+}
+
+void life_event(struct world *world, uint32_t id, unsigned what, const struct payload *payload)
+{
+    const struct sql *db = sql_of(world, id);
+    if (what == SQL_EVENT_BOOTED && db->phase == SQL_BOOTS)
+        booted(world, id);
+    else if (what == SQL_EVENT_READ && payload->u64[2] != FILE_OK)
+        life_fail(world, id,
+                  is_postgres(db)
+                      ? "PANIC:  could not read from log segment: Input/output error"
+                      : "[ERROR] InnoDB: Operating system error number 5 in a file operation.");
+    else if ((what == SQL_EVENT_READ || what == SQL_EVENT_REPLAYED) && db->phase == SQL_RECOVERS)
+        replays(world, id, what == SQL_EVENT_READ);
+    else if (what == SQL_EVENT_DRAINED && db->phase == SQL_DRAINS)
+        ends(world, id);
+    else if (what == SQL_EVENT_DRAINED && db->phase == SQL_ENDS && db->log.clean != 0)
+        life_checkpointed(world, id);
+    else if (what == SQL_EVENT_FAILS)
+        exits(world, id, 1, LOST_KILL);
+}

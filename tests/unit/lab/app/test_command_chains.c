@@ -1,0 +1,37 @@
+/* Commands with ; && || between them, at the prompt of a world. */
+#include "tests/unit/fixtures/lab_fixture.h"
+
+#include "lab/app/input/command_response.h"
+
+static const char *said(struct lab *lab, const char *line)
+{
+    struct app_answer answer;
+    app_answer(&lab->model, line, &answer);
+    if (answer.meaning != MEANS_DONE)
+        fail_msg("`%s` was refused: %s", line, lab->model.message);
+    return lab->model.answer;
+}
+
+static void each_runs_and_all_answers_show(void **state)
+{
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    (void)state;
+    open_sandbox(lab);
+    said(lab, "machine m9");
+    said(lab, "add store s9 on m9");
+    assert_string_equal(said(lab, "ssh m9 hostname; ssh m9 whoami"), "m9\nroot\n");
+    assert_string_equal(said(lab, "echo a && echo b || echo c"), "a\nb\n");
+    assert_null(strstr(said(lab, "ssh nowhere && echo yes"), "yes"));
+    assert_non_null(strstr(said(lab, "ssh m9 free | grep Nothing || echo none"), "none"));
+    assert_null(strstr(said(lab, "echo a; stop nothing && echo yes"), "yes"));
+    assert_string_equal(said(lab, "ssh m9 'cd /var && pwd'"), "/var\n");
+    assert_string_equal(said(lab, "ssh m9 pwd"), "/root\n");
+    assert_non_null(strstr(said(lab, "kill s9; ssh m9 pidof redis-server || echo gone"), "gone"));
+    close_lab(lab);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {cmocka_unit_test(each_runs_and_all_answers_show)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

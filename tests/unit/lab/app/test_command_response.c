@@ -1,0 +1,128 @@
+/* A typed line means the same at the prompt of the screen and in --plain.  tests/serve/same-replies
+ * holds `serve --plain` against --plain. */
+#include "tests/unit/fixtures/lab_fixture.h"
+
+#include "lab/app/commands/command.h"
+#include "lab/app/model/variants.h"
+#include "lab/app/plain/plain.h"
+
+#define WORLD OUTAGE_SOURCE_DIR "/worlds/one-redis.lab"
+
+static struct lab *open_world(void)
+{
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    assert_true(model_open_file(&lab->model, WORLD));
+    assert_true(model_command(&lab->model, "run 3s"));
+    pass_all(lab);
+    return lab;
+}
+
+static struct lab *at_the_prompt(const char *line)
+{
+    struct lab *lab = open_world();
+    type(lab, ":");
+    type(lab, line);
+    press(lab, KEY_CODE_ENTER);
+    pass_all(lab);
+    return lab;
+}
+
+/* What it printed is in `said`. */
+static struct lab *as_a_line(const char *line, char *said, size_t bytes)
+{
+    struct lab *lab = open_world();
+    FILE *in = stdin, *out = stdout;
+    char typed[LINE_BYTES];
+    stdin = fmemopen(typed, (size_t)snprintf(typed, sizeof typed, "%s", line), "r");
+    stdout = fmemopen(said, bytes, "w");
+    plain_run(&lab->model);
+    fclose(stdin);
+    fclose(stdout);
+    stdin = in;
+    stdout = out;
+    return lab;
+}
+
+static bool is_up(const struct lab *lab)
+{
+    return look_part(&lab->model.look, "cache")->up;
+}
+
+static void twelve_lines(void **state)
+{
+    (void)state;
+    static const struct {
+        const char *line;
+        const char *shown, *printed; /* NULL: it leaves the world */
+        unsigned seconds;
+        bool killed, twins, korean;
+    } rows[] = {
+        {"exit", NULL, NULL, .seconds = 3},
+        {"quit", NULL, NULL, .seconds = 3},
+        {"home", NULL, "Redis restarts and data loss", .seconds = 3},
+        {"?", "power cut", "restart the run", .seconds = 3},
+        {"9", "■ 0.0 s", "00:00.0  rewind 0s", .seconds = 0},
+        {"1", "DOWN", "00:03.0  kill cache", .seconds = 3, .killed = true},
+        {"&", "& ", "& ", .seconds = 3},
+        {"& set cache appendonly=yes", "appendonly yes", "appendonly=yes", .seconds = 3,
+         .twins = true},
+        {"L", "한국어", "한국어", .seconds = 3, .korean = true},
+        {"run 2s", "■ 5.0 s", "00:05.0  run 2s", .seconds = 5},
+        {"help run", "until", "until", .seconds = 3},
+        {"report spof", "cache", "cache", .seconds = 3},
+    };
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        char said[16384] = "";
+        struct lab *labs[2] = {at_the_prompt(rows[i].line),
+                               as_a_line(rows[i].line, said, sizeof said)};
+        if (rows[i].shown)
+            assert_shows(labs[0], rows[i].shown);
+        else
+            assert_ptr_equal(labs[0]->model.screen, screens[0]);
+        const char *answer = strstr(said, "> ");
+        if (rows[i].printed ? !strstr(answer, rows[i].printed) : strcmp(answer, "> ") != 0)
+            fail_msg("%s: %s", rows[i].line, said);
+        for (unsigned k = 0; k < 2 && rows[i].shown; k++) {
+            assert_int_equal(now_ns(labs[k]), rows[i].seconds * SECOND_NS);
+            assert_int_equal(is_up(labs[k]), !rows[i].killed);
+            assert_int_equal(twins_exist(&labs[k]->model), rows[i].twins);
+            assert_int_equal(labs[k]->model.language == LANGUAGE_KO, rows[i].korean);
+        }
+        close_lab(labs[0]);
+        close_lab(labs[1]);
+    }
+}
+
+static void plain_digits_still_add_and_undo(void **state)
+{
+    (void)state;
+    char said[16384] = "";
+    struct lab *lab = as_a_line("5\n", said, sizeof said),
+               *undone = as_a_line("5\n0\n", said, sizeof said);
+    assert_int_equal(lab->model.look.part_count,
+                     undone->model.look.part_count + 2); /* and its host */
+    close_lab(lab);
+    close_lab(undone);
+}
+
+static void a_digit_without_a_row_stays_in_the_prompt(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    flow_open(&lab->model, 0);
+    type(lab, ":8");
+    press(lab, KEY_CODE_ENTER);
+    assert_shows(lab, "no shortcut 8");
+    assert_ptr_equal(lab->model.asking, FIELD_COMMAND);
+    close_lab(lab);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(twelve_lines),
+        cmocka_unit_test(plain_digits_still_add_and_undo),
+        cmocka_unit_test(a_digit_without_a_row_stays_in_the_prompt),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,310 @@
+/* What a lesson's screens say while the clock stands: each number against the world itself, in
+ * which the fault is carried out. */
+#include "tests/unit/fixtures/live_fixture.h"
+#include "tests/unit/fixtures/why_fixture.h"
+#include "tests/unit/fixtures/scenario_fixture.h"
+
+#include "lab/app/commands/command.h"
+#include "lab/app/diagram/health.h"
+#include "lab/session/snapshot/metric_history.h"
+#include "lab/app/view/picture.h"
+
+#define SLICES 12 /* of work, between two stops */
+
+static struct lab *watch(uint32_t lesson, uint32_t question)
+{
+    struct lab *lab = open_at(LANGUAGE_EN, lesson);
+    skip_to_question(lab, question);
+    while (flow_open_question(&lab->model))
+        guess_wrong(lab);
+    return lab;
+}
+
+static int64_t large_number(struct lab *lab)
+{
+    static struct stage stage;
+    flow_stage(&stage, &lab->model);
+    struct tally tally = flow_tally(&stage, flow_first_question(&lab->model));
+    assert_true(tally.known);
+    return tally.number;
+}
+
+/* Some work, not up to the end of a frame; then Space stops the clock. */
+static void stop_soon(struct lab *lab)
+{
+    for (int i = 0; i < SLICES && drive_moving(&lab->model.drive); i++) {
+        drive_time(&lab->model, FRAME_NS);
+        drive_work(&lab->model);
+    }
+    if (drive_moving(&lab->model.drive))
+        type(lab, " ");
+}
+
+/* What the fault would take now: it is carried out in a copy of the world. */
+static int64_t taken_by(struct lab *lab, uint32_t variant, const char *const *fault)
+{
+    struct error error;
+    struct value lost = {0};
+    struct session *copy =
+        session_copy(lab->model.session, variant, &(struct session_options){0}, &error);
+    assert_non_null(copy);
+    for (; *fault; fault++)
+        if (!session_line(copy, *fault, &error))
+            fail_msg("%s", *fault);
+    assert_true(session_figure(copy, "orders.acked_lost", &lost));
+    session_close(copy);
+    return lost.number;
+}
+
+#define UNDER_WAY 3 /* OKs that come after the fault: nobody has got them yet */
+#define BACK      "run until orders.unreachable == 0 max 1min"
+
+static void the_orders_at_risk_are_those_that_the_fault_takes(void **state)
+{
+    (void)state;
+    static const char *const power_cut[] = {"power-cut redis-1", "power-on redis-1", BACK, NULL};
+    for (uint32_t lesson = 1; lesson <= 3; lesson++) {
+        struct lab *lab = watch(lesson, lesson == 1 ? 0 : 1);
+        uint64_t fault_ms = flow_of(&lab->model)->fault_ns / MS_NS;
+        for (uint64_t ms = 3100; ms < fault_ms; ms += fault_ms / 5) {
+            run_to(lab, ms);
+            int64_t shown = large_number(lab);
+            assert_in_range(taken_by(lab, 0, power_cut), shown, shown + UNDER_WAY);
+        }
+        close_lab(lab);
+    }
+}
+
+/* The losses stay on the screen from the fault on, although only a restarted Redis reports them. */
+static void the_count_is_never_zero_while_the_store_loads(void **state)
+{
+    (void)state;
+    struct lab *lab = watch(3, 1);
+    for (uint64_t ms = 30600; !flow_of(&lab->model)->ended; ms += ms < 33400 ? 700 : 20) {
+        run_to(lab, ms);
+        assert_int_equal(large_number(lab), 3941);
+    }
+    close_lab(lab);
+}
+
+/* Stops and jumps leave no sample that is longer than the others: the load is 1,000 a second. */
+static void a_stop_makes_no_peak(void **state)
+{
+    (void)state;
+    struct lab *lab = watch(3, 1);
+    for (int i = 0; now_ns(lab) < 29 * SECOND_NS; i++) {
+        stop_soon(lab);
+        if (i % 2)
+            drive_rush(&lab->model, now_ns(lab) + 130 * MS_NS);
+        stop_soon(lab);
+        drive_rush(&lab->model, flow_of(&lab->model)->script.fault_ns - SECOND_NS);
+    }
+    const struct look *look = &lab->model.look;
+    struct track track;
+    int64_t most = 0, value;
+    unsigned row = 0;
+    const struct part *cache = look_part(look, "cache");
+    while (strcmp(catalog[cache->kind]->over_time[row].metric, "total_commands_processed") != 0)
+        row++;
+    assert_true(track_of(look, cache, row, &track));
+    for (uint32_t i = 0; i < track.chart->count; i++)
+        if (track_at(&track, i, &value) && value > most)
+            most = value;
+    assert_in_range(most, 1000, 1200);
+    close_lab(lab);
+}
+
+/* Each write waits for an fsync that takes longer than the app does. */
+static void an_outage_does_not_look_calm(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    assert_true(model_open_file(&lab->model, OUTAGE_SOURCE_DIR "/lessons/03-log/world.lab"));
+    assert_true(model_command(&lab->model, "set redis-1 fsync=1600ms"));
+    assert_true(model_command(&lab->model, "run 3s"));
+    pass_all(lab);
+    const struct part *orders = look_part(&lab->model.look, "orders");
+    assert_int_equal(health_of(&lab->model.look, orders), HEALTH_WELL);
+    assert_shows(lab, "Requests are succeeding.");
+    assert_hides(lab, " sent)");
+    assert_true(model_command(&lab->model, "set cache appendfsync=always"));
+    assert_true(model_command(&lab->model, "run 5s"));
+    pass_all(lab);
+    orders = look_part(&lab->model.look, "orders");
+    assert_int_equal(health_of(&lab->model.look, orders), HEALTH_DARK);
+    assert_hides(lab, "Requests are succeeding.");
+    assert_shows(lab, " sent)");
+    close_lab(lab);
+}
+
+/* Each OK waits for its fsync, so the cut takes only writes without one. */
+static void no_loss_is_told_where_nobody_lost_a_write(void **state)
+{
+    (void)state;
+    static const char script[] =
+        "machine redis-1\nmachine app-1\nadd store cache on redis-1 "
+        "appendonly=yes appendfsync=%s\nadd client orders on app-1 to=cache "
+        "op=set rate=1000/s\nat 5300ms power-cut redis-1\n"
+        "at 7s power-on redis-1\n";
+    for (int always = 0; always < 2; always++) {
+        char words[sizeof script + 20];
+        struct lab *lab = open_lab(LANGUAGE_EN);
+        snprintf(words, sizeof words, script, always ? "always" : "everysec");
+        assert_true(model_open_script(&lab->model, "x.lab", words, strlen(words)));
+        model_show(&lab->model, PLACE_WORLD);
+        assert_true(model_command(&lab->model, "run 9s"));
+        pass_all(lab);
+        assert_hides(lab, "NO POWER");
+        assert_shows(lab, "This power cut lost ");
+        assert_int_equal(shows(lab, "This power cut lost no writes."), always);
+        close_lab(lab);
+    }
+}
+
+/* Of three clusters the goal speaks of the worst. */
+static void a_goal_says_what_the_worst_variant_has(void **state)
+{
+    (void)state;
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    static const char script[] = "machine a\nmachine b\nadd store s on a\n"
+                                 "add client c on b to=s rate=100/s arrival=constant\n"
+                                 "variant one\nvariant two at 1s kill s\nvariant three\n";
+    struct value found;
+    struct error error;
+    bool held;
+    assert_true(model_open_script(&lab->model, "x.lab", script, strlen(script)));
+    assert_true(model_command(&lab->model, "run 2s"));
+    pass_all(lab);
+    assert_true(session_holds(lab->model.session, "c.availability >= 10%", &held, &found, &error));
+    assert_true(held && found.number < 60 * (int64_t)PERCENT_ONE);
+    assert_true(session_holds(lab->model.session, "c.refused <= 1000", &held, &found, &error));
+    assert_true(held && found.number > 50);
+    close_lab(lab);
+}
+
+/* Returns the style of the timeline's first cell from this time on. */
+static enum style track_style(struct lab *lab, int32_t ms)
+{
+    view_render(&lab->model, &lab->canvas);
+    for (int i = 0; i < lab->canvas.rows * lab->canvas.columns; i++)
+        if (lab->canvas.cells[i].spot_kind == SPOT_TIME && lab->canvas.cells[i].spot_value >= ms)
+            return (enum style)lab->canvas.cells[i].style;
+    fail_msg("the timeline ends before %d ms", ms);
+    return STYLE_LINE;
+}
+
+static void the_timeline_is_red_only_for_an_outage_that_has_happened(void **state)
+{
+    (void)state;
+    struct lab *lab = open_at(LANGUAGE_EN, 16);
+    reach(lab, 16, 2, AT_MID_RUN);
+    assert_int_equal(track_style(lab, 50000), STYLE_LINE);
+    reach(lab, 16, 2, AT_RESULT);
+    assert_int_equal(track_style(lab, 22000), STYLE_FLOW);
+    assert_int_equal(track_style(lab, 50000), STYLE_BAD);
+    reach(lab, 18, 2, AT_RESULT); /* The spike ends at 30 s, but the outage goes on. */
+    assert_int_equal(track_style(lab, 45000), STYLE_BAD);
+    reach(lab, 9, 1, AT_RESULT); /* The users give up, but the server does not recover. */
+    run_to(lab, 93500);
+    assert_int_equal(track_style(lab, 90000), STYLE_BAD);
+    close_lab(lab);
+}
+
+static void the_status_bar_names_each_of_three_cases(void **state)
+{
+    (void)state;
+    static const struct scenario scenario = {.lesson = "08-keep-alive",
+                                             .view = "waterfall",
+                                             .script = "set web http=3 tls=1.3\n"
+                                                       "set visitor tls=1.3\n"
+                                                       "variant h1\n"
+                                                       "variant h2 set visitor http=2\n"
+                                                       "variant h3 set visitor http=3\n"
+                                                       "at 1s set visitor rate=10/s\n"
+                                                       "run 3s\n",
+                                             .fault = "set visitor rate=10/s",
+                                             .answer = "h1:visitor.latency_mean",
+                                             .unit = "ms",
+                                             .watch = "case h1 \"HTTP/1.1\"\n"
+                                                      "case h2 \"HTTP/2\"\n"
+                                                      "case h3 \"HTTP/3\"\n"
+                                                      "worst-moment 3s\n"};
+    struct lab *lab = scenario_open(&scenario);
+    reach(lab, 1, 0, AT_RESULT);
+    assert_hides(lab, "HTTP/1.1  lost 0");
+    flow_seek(&lab->model, SECOND_NS);
+    pass_all(lab);
+    assert_shows(lab, "HTTP/1.1  lost 0");
+    assert_shows(lab, "HTTP/2    lost 0");
+    assert_shows(lab, "HTTP/3    lost 0");
+    close_lab(lab);
+}
+
+static void why_marks_the_data_loss_window_of_each_case(void **state)
+{
+    (void)state;
+    struct lab *lab = scenario_open_power_cut_and_kill();
+    reach(lab, 1, 0, AT_RESULT);
+    flow_next(&lab->model);
+    pass_all(lab);
+    set_size(lab, 120, 40);
+    assert_hides(lab, "data-loss window 3.9 s"); /* The charts are in the detail. */
+    press(lab, KEY_CODE_DOWN);
+    assert_shows(lab, "data-loss window 3.9 s");
+    assert_shows(lab, "data-loss window 1.5 s");
+    close_lab(lab);
+}
+
+static void the_timeline_is_red_until_sentinel_replaces_a_dead_master(void **state)
+{
+    (void)state;
+    static const struct scenario scenario = {.lesson = "05-referees",
+                                             .view = "sentinels",
+                                             .fault = "kill red",
+                                             .answer = "orders.refused",
+                                             .unit = "orders"};
+    struct lab *lab = scenario_open(&scenario);
+    reach(lab, 1, 0, AT_RESULT);
+    run_to(lab, 39900);
+    assert_int_equal(track_style(lab, 33000), STYLE_BAD);
+    assert_int_equal(track_style(lab, 38500), STYLE_FLOW);
+    close_lab(lab);
+}
+
+static void the_timeline_is_amber_for_a_fault_that_users_do_not_notice(void **state)
+{
+    (void)state;
+    static const struct scenario scenario = {.lesson = "12-spof",
+                                             .view = "checks",
+                                             .script = "at 10s kill chat-1\n"
+                                                       "at 40s start chat-1\n"
+                                                       "at 50s kill cache\n"
+                                                       "run 70s\n",
+                                             .fault = "kill chat-1",
+                                             .answer = "users.failed",
+                                             .unit = "requests",
+                                             .watch = "worst-moment 70s\n"};
+    struct lab *lab = scenario_open(&scenario);
+    reach(lab, 1, 0, AT_RESULT);
+    assert_int_equal(track_style(lab, 25000), STYLE_WARN);
+    assert_int_equal(track_style(lab, 63000), STYLE_BAD);
+    close_lab(lab);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_orders_at_risk_are_those_that_the_fault_takes),
+        cmocka_unit_test(the_count_is_never_zero_while_the_store_loads),
+        cmocka_unit_test(a_stop_makes_no_peak),
+        cmocka_unit_test(the_timeline_is_red_only_for_an_outage_that_has_happened),
+        cmocka_unit_test(the_status_bar_names_each_of_three_cases),
+        cmocka_unit_test(why_marks_the_data_loss_window_of_each_case),
+        cmocka_unit_test(an_outage_does_not_look_calm),
+        cmocka_unit_test(no_loss_is_told_where_nobody_lost_a_write),
+        cmocka_unit_test(a_goal_says_what_the_worst_variant_has),
+        cmocka_unit_test(the_timeline_is_red_until_sentinel_replaces_a_dead_master),
+        cmocka_unit_test(the_timeline_is_amber_for_a_fault_that_users_do_not_notice),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

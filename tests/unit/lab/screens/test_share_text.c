@@ -1,0 +1,189 @@
+/* Links of meetings and nights, and the lines that come back through a chat. */
+#include "tests/unit/fixtures/host_fixture.h"
+#include "tests/unit/fixtures/meeting_fixture.h"
+
+#include "lab/app/messenger/share_text.h"
+#include "lab/base/paste/chat.h"
+#include "lab/course/incident/play/shared_results.h"
+#include "lab/open.h"
+#include "lab/screens/lesson/meeting/chat.h"
+#include "lab/screens/on_call/on_call.h"
+#include "lab/version.h"
+
+static struct lab *open_link(const char *link)
+{
+    struct lab *lab = open_lab(LANGUAGE_EN);
+    struct address address;
+    assert_true(canvas_resize(&lab->canvas, 40, 160));
+    update_size(&lab->model, 40, 160);
+    lab->model.slices = true;
+    address_read(link, &address);
+    open_address(&lab->model, &address);
+    return lab;
+}
+
+static void a_line_is_found_in_any_chat_and_held_against_the_run(void **state)
+{
+    struct link_line line = {.name = "민|수", .subject = "01-plug", .cells = {"4만"}, .seed = 7};
+    char own[200] = "", chat[300], why[400] = "";
+    (void)state;
+    link_line_add(&TEXT(own), &line, LANGUAGE_KO);
+    snprintf(chat, sizeof chat, "[민수] [오후 3:25] %s ㅋㅋ\n", own);
+    strstr(chat, " seed")[0] = '\n';
+    const char *at = chat;
+    assert_non_null(link_line_next(&at, &line));
+    assert_string_equal(line.name, "민 수");
+    assert_string_equal(line.cells[0], "4만");
+    assert_true(link_line_fits(&line, LINE_GUESS, "01-plug", 7, LANGUAGE_EN, &TEXT(why)));
+    assert_false(link_line_fits(&line, LINE_GUESS, "01-plug", 8, LANGUAGE_EN, &TEXT(why)));
+    assert_non_null(strstr(why, "seed 7 instead of 8"));
+    assert_false(link_line_fits(&line, LINE_GUESS, "03-log", 7, LANGUAGE_EN, &TEXT(why)));
+    assert_non_null(strstr(why, "for 01-plug, not for 03-log"));
+    strcpy(line.version, "0.0.1");
+    assert_false(link_line_fits(&line, LINE_GUESS, "01-plug", 7, LANGUAGE_EN, &TEXT(why)));
+    assert_non_null(strstr(why, "version 0.0.1"));
+    strstr(chat, "4만")[0] = '5';
+    at = chat;
+    assert_true(link_line_next(&at, &line) && !line.whole);
+    for (size_t bytes = strlen(own); bytes--;) {
+        own[bytes] = 0;
+        at = own;
+        assert_false(link_line_next(&at, &line) && line.whole);
+    }
+}
+
+/* Returns the line that the guest copies. */
+static const char *guest_line(struct lab *guest, const char *guess)
+{
+    assert_fits_everywhere(guest);
+    submit_words(guest, guess);
+    assert_true(flow_open_question(&guest->model));
+    assert_shows(guest, "outage guess | Minsu");
+    assert_fits_everywhere(guest);
+    press(guest, KEY_CODE_ENTER);
+    return host.copied;
+}
+
+static void a_guest_answers_the_question_of_the_meeting(void **state)
+{
+    static const char *const rows[][3] = {{"01-plug,03-log", "40000", "40000"},
+                                          {"09-connections,01-plug", "2", "b"}};
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        struct lab *shared = open_link("#");
+        char chat[1100];
+        plan_lessons(shared, rows[i][0]);
+        strcpy(meeting_of(&shared->model)->plan.names[0], "Minsu");
+        type(shared, "y");
+        struct lab *guest = open_link(host.copied);
+        press(shared, KEY_CODE_ESCAPE);
+        press(shared, KEY_CODE_ENTER);
+        skip_tour(shared);
+        assert_fits_everywhere(guest);
+        submit_words(guest, "Minsu");
+        const char *line = guest_line(guest, rows[i][1]);
+        for (size_t form = 0; form < FORMS - 1; form++) { /* the last form needs known names */
+            paste_three(shared, form, "ㅋㅋ", line, "ok");
+            assert_shows(shared, "1 used");
+            assert_hides(shared, "Who is");
+            press(shared, KEY_CODE_ESCAPE);
+        }
+        snprintf(chat, sizeof chat, "[Phone] [3:25 PM] %.400s", line);
+        strstr(chat, " seed")[0] = '\n';
+        paste(shared, chat);
+        press(shared, KEY_CODE_ENTER);
+        assert_string_equal(rounds_guess(&shared->model, 0)->field.text, rows[i][2]);
+        type(guest, "2");
+        paste(shared, guest_line(guest, ""));
+        assert_shows(shared, "a second guess, not a first");
+        press(guest, KEY_CODE_ENTER);
+        assert_int_equal(rounds_field(&guest->model)->used, 0);
+        assert_non_null(guest->model.asking);
+        close_lab(guest);
+        close_lab(shared);
+    }
+}
+
+static void a_line_for_a_replaced_question_is_skipped(void **state)
+{
+    struct lab *lab = begin_meeting(NULL, "01-plug");
+    struct link_line old = {.name = "Minsu",
+                            .subject = "01-plug",
+                            .cells = {"kept", "round 1", "0"},
+                            .seed = lab->model.look.seed};
+    char line[200] = "";
+    (void)state;
+    link_line_add(&TEXT(line), &old, LANGUAGE_EN);
+    paste(lab, line);
+    assert_shows(lab, "0 used");
+    assert_shows(lab, "\"kept\"");
+    close_lab(lab);
+}
+
+static void a_link_says_what_is_wrong_with_it(void **state)
+{
+    (void)state;
+    struct lab *lab = open_link("#meeting=01-plug,02-sa");
+    assert_shows(lab, "Lesson 02-sa was not found");
+    close_lab(lab);
+    lab = open_link("#meeting=01-plug&v=0.0.1");
+    assert_non_null(strstr(lab->model.message, "version 0.0.1"));
+    close_lab(lab);
+}
+
+static void pasted_nights_stand_beside_the_known_ways(void **state)
+{
+    static char page[65536];
+    char own[600] = "", other[600] = "", why[400] = "";
+    struct link_line line;
+    struct night night;
+    struct lab *lab = open_link("#error-pages&seed=9&v=" OUTAGE_VERSION);
+    struct oncall *oncall = on_call_of(&lab->model)->oncall;
+    (void)state;
+    oncall_settle(oncall);
+    oncall_answer(oncall);
+    oncall_type(oncall, "over");
+    on_call_follow(&lab->model);
+    for (int i = 0; i < ONCALL_QUESTIONS; i++)
+        press(lab, KEY_CODE_ENTER);
+    while (update_work(&lab->model))
+        ;
+    type(lab, "yMinsu");
+    press(lab, KEY_CODE_ENTER);
+    assert_shows(lab, "outage night | Minsu | 01-error-pages | changed nothing | lost ");
+    assert_true(for_chat_is_shown(&lab->model));
+    press(lab, KEY_CODE_ESCAPE);
+    night_line_add(oncall, &TEXT(own));
+    const char *at = own;
+    assert_true(link_line_next(&at, &line) && line.seed == 9);
+    strcpy(line.name, "<b>Jiyeon");
+    strcpy(line.cells[0], "+0:40 kill web-1");
+    strcpy(line.cells[2], "failed 1,234");
+    link_line_add(&TEXT(other), &line, LANGUAGE_KO);
+    assert_true(night_read(oncall, own, &night, &TEXT(why)) && nights_take(oncall, &night));
+    for (size_t form = 0; form < FORMS - 1; form++) { /* the last form needs known names */
+        paste_three(lab, form, "ㅋㅋ", other, "s");
+        assert_shows(lab, "1 used");
+        press(lab, KEY_CODE_ESCAPE);
+    }
+    paste(lab, other);
+    press(lab, KEY_CODE_ENTER);
+    assert_int_equal(oncall_nights(oncall)->count, 1);
+    assert_shows(lab, "<b>Jiyeon  +0:40 kill web-1");
+    assert_shows(lab, "1,234");
+    oncall_markdown(oncall, &TEXT(page));
+    assert_non_null(strstr(page, "| \\<b>Jiyeon | +0:40 kill web-1 | 0 | 1,234 |"));
+    assert_non_null(strstr(page, "| Minsu | changed nothing |"));
+    close_lab(lab);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_line_is_found_in_any_chat_and_held_against_the_run),
+        cmocka_unit_test(a_guest_answers_the_question_of_the_meeting),
+        cmocka_unit_test(a_line_for_a_replaced_question_is_skipped),
+        cmocka_unit_test(a_link_says_what_is_wrong_with_it),
+        cmocka_unit_test(pasted_nights_stand_beside_the_known_ways)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

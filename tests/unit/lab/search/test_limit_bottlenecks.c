@@ -1,0 +1,284 @@
+/* A wall is named by moving it; when nothing helps the metrics speak; and the way back. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "lab/search/limit/bottleneck.h"
+
+static struct limit_search *search;
+
+static const struct limit_result *found(const char *script, uint32_t walls, bool goes_back)
+{
+    const struct limit_options options = {
+        .file = "test.lab", .walls = walls, .seeds = 1, .no_way_back = !goes_back};
+    struct limit_trouble trouble;
+    search = limit_open(script, strlen(script), &options, &trouble);
+    if (search == NULL)
+        fail_msg("%s", trouble.words);
+    while (limit_work(search, 100000))
+        ;
+    assert_int_equal(limit_result(search)->outcome, LIMIT_FOUND);
+    return limit_result(search);
+}
+
+static int search_close(void **unused)
+{
+    (void)unused;
+    limit_close(search);
+    search = NULL;
+    return 0;
+}
+
+/* moved: "web.maxThreads=6 ..." */
+static void wall_is(const struct limit_wall *wall, const char *moved, const char *words)
+{
+    char said[512];
+    struct text text = TEXT(said);
+    text_clear(&text);
+    for (const struct limit_change *change = wall->moved.list;
+         change < wall->moved.list + wall->moved.count; change++)
+        text_add_template(&text, text.used ? " {0}.{1}={2}" : "{0}.{1}={2}",
+                          (const char *const[4]){change->part, change->key, change->value});
+    assert_string_equal(said, moved);
+    assert_string_equal(wall->words[LANGUAGE_EN], words);
+    assert_true(wall->words[LANGUAGE_KO][0]);
+    assert_string_not_equal(wall->words[LANGUAGE_KO], wall->words[LANGUAGE_EN]);
+}
+
+#define MACHINES "machine u\nmachine m1\nmachine m2\nmachine m3\n"
+#define USERS    "add client users on u op=http arrival=constant "
+
+static void threads_and_then_the_cores(void **unused)
+{
+    (void)unused;
+    const struct limit_result *result =
+        found(MACHINES "add server web on m1 maxThreads=3 service=25ms external=40ms\n" USERS
+                       "to=web rate=40/s\n",
+              2, false);
+    assert_in_range(result->limit, 44, 47);
+    wall_is(&result->walls[0], "web.maxThreads=6", "the thread pool of web (maxThreads=3)");
+    assert_string_equal(result->walls[0].words[LANGUAGE_KO], "web의 스레드 풀(maxThreads=3)");
+    assert_in_range(result->walls[0].limit, 75, 81);
+    assert_non_null(
+        strstr(result->walls[1].words[LANGUAGE_EN], "CPU on m1 (cores=2; hosting web)"));
+}
+
+static void twins_move_together_and_their_full_threads_are_not_blamed(void **unused)
+{
+    (void)unused;
+    const struct limit_result *result =
+        found(MACHINES "add server w1 on m1 service=40ms maxThreads=5\n"
+                       "add server w2 on m2 service=40ms maxThreads=5\n"
+                       "add balancer lb on m3 to=w1,w2\n" USERS "to=lb rate=80/s\n",
+              1, false);
+    assert_in_range(result->limit, 95, 101);
+    wall_is(&result->walls[0], "m1.cores=4 m2.cores=4",
+            "CPU on m1 and m2 (cores=2; hosting w1 and w2)");
+}
+
+static void a_lock_is_named_and_so_is_the_path_that_was_measured(void **unused)
+{
+    (void)unused;
+    const struct limit_result *result =
+        found(MACHINES "route buy \"lock stock; sleep 20ms; return sold-out\"\n"
+                       "add server web on m1 stack=tomcat\n" USERS
+                       "to=web route=buy rate=40/s connections=500\n",
+              1, false);
+    assert_in_range(result->limit, 47, 51);
+    wall_is(&result->walls[0], "", "lock contention in the route buy");
+    assert_int_equal(result->outcomes.count, 1);
+    assert_string_equal(result->outcomes.list[0].name, "sold-out");
+    assert_true(result->outcomes.list[0].runs > 200);
+}
+
+static void an_idle_twin_is_not_blamed(void **unused)
+{
+    (void)unused;
+    const struct limit_result *result = found(
+        MACHINES "add server idle on m1 service=40ms\nadd server web on m2 service=40ms\n" USERS
+                 "to=web rate=40/s\n",
+        1, false);
+    wall_is(&result->walls[0], "m2.cores=4", "CPU on m2 (cores=2; hosting web)");
+}
+
+static void a_lightly_loaded_twin_is_not_blamed(void **unused)
+{
+    (void)unused;
+    const struct limit_result *result =
+        found(MACHINES "add server w1 on m1 service=40ms\nadd server w2 on m2 service=40ms\n"
+                       "add balancer lb on m3 to=w1,w2 weights=1,9\n" USERS "to=lb rate=40/s\n",
+              1, false);
+    wall_is(&result->walls[0], "m2.cores=4", "CPU on m2 (cores=2; hosting w2)");
+}
+
+/* One thread completes 100 messages a second, whenever it commits their offsets. */
+static void auto_commit_is_no_growing_backlog(void **unused)
+{
+    (void)unused;
+    const struct limit_result *result =
+        found(MACHINES "add kafka k on m1\nadd worker job on m2 from=k work=10ms\n"
+                       "add client orders on u to=k op=produce arrival=constant rate=20/s\n",
+              1, true);
+    assert_in_range(result->limit, 90, 102);
+    assert_true(result->cured);
+}
+
+static void two_walls_at_one_place_are_both_named(void **unused)
+{
+    (void)unused;
+    const struct limit_result *result = found(
+        MACHINES "add server web on m1 service=40ms maxThreads=2\n" USERS "to=web rate=40/s\n", 1,
+        false);
+    wall_is(&result->walls[0], "web.maxThreads=4 m1.cores=4",
+            "the thread pool of web (maxThreads=2), and CPU on m1 (cores=2; hosting web)");
+}
+
+static void a_pool_and_the_connections_of_its_database(void **unused)
+{
+    (void)unused;
+    const struct limit_result *result =
+        found(MACHINES "add postgres db on m2 max_connections=9\n"
+                       "add server web on m1 calls=db maximumPoolSize=3 query_time=50ms\n" USERS
+                       "to=web rate=50/s\n",
+              2, false);
+    assert_in_range(result->limit, 55, 60);
+    wall_is(&result->walls[0], "web.maximumPoolSize=6",
+            "the connection pool of web (maximumPoolSize=3)");
+    wall_is(&result->walls[1], "db.max_connections=36 web.maximumPoolSize=12",
+            "the connection limit of db (max_connections=9), and the connection pool of web "
+            "(maximumPoolSize=6)");
+}
+
+static void a_card(void **unused)
+{
+    (void)unused;
+    const struct limit_result *result =
+        found(MACHINES "set m1 bandwidth=4Mbit\nadd server web on m1 response=10KB\n" USERS
+                       "to=web rate=40/s\n",
+              1, false);
+    assert_in_range(result->limit, 44, 50);
+    wall_is(&result->walls[0], "m1.bandwidth=8Mbit",
+            "network bandwidth on m1 (bandwidth=4Mbit; hosting web)");
+}
+
+/* Nothing shows it as full: it is found among all that can be raised. */
+static void a_link(void **unused)
+{
+    (void)unused;
+    const struct limit_result *result =
+        found(MACHINES "network bandwidth=4Mbit\nadd server web on m1 response=10KB\n" USERS
+                       "to=web rate=40/s\n",
+              1, false);
+    wall_is(&result->walls[0], "network.bandwidth=8Mbit",
+            "the network between the hosts (bandwidth=4Mbit)");
+}
+
+static void the_ports_of_a_balancer(void **unused)
+{
+    (void)unused;
+    const struct limit_result *result = found(
+        MACHINES "set m3 ip_local_port_range=\"5000 5099\"\nadd server web on m1 websocket=yes\n"
+                 "add balancer lb on m3 to=web\nadd client crowd on u to=lb op=ws connections=50\n",
+        1, false);
+    assert_in_range(result->limit, 96, 100);
+    wall_is(&result->walls[0], "m3.ip_local_port_range=1024 65535",
+            "ephemeral ports on m3 (ip_local_port_range=\"5000 5099\"; hosting lb)");
+}
+
+static void a_disk(void **unused)
+{
+    (void)unused;
+    const struct limit_result *result =
+        found(MACHINES "set m1 disk-bandwidth=200KB\n"
+                       "add store cache on m1 appendonly=yes appendfsync=always\n"
+                       "add client users on u to=cache value=4KB arrival=constant rate=40/s\n",
+              1, false);
+    assert_in_range(result->limit, 30, 50);
+    wall_is(&result->walls[0], "m1.disk-bandwidth=800KB",
+            "disk throughput on m1 (disk-bandwidth=200KB; hosting cache)");
+}
+
+static void a_hot_row_has_no_setting(void **unused)
+{
+    (void)unused;
+    const struct limit_result *result =
+        found(MACHINES "add postgres db on m2\n"
+                       "add server web on m1 calls=db calls_op=update calls_keys=1 autocommit=no "
+                       "in_transaction=20ms\n" USERS "to=web rate=40/s\n",
+              2, false);
+    assert_in_range(result->limit, 40, 48);
+    assert_int_equal(result->wall_count, 1);
+    wall_is(&result->walls[0], "", "row lock contention in db");
+}
+
+static void a_hot_row_waits_for_each_fsync(void **unused)
+{
+    (void)unused;
+    const struct limit_result *result =
+        found(MACHINES "set m2 fsync=20ms\nadd postgres db on m2\n"
+                       "add server web on m1 calls=db calls_op=update calls_keys=1\n" USERS
+                       "to=web rate=40/s\n",
+              1, false);
+    wall_is(&result->walls[0], "m2.fsync=5ms",
+            "row lock contention in db, and fsync latency on m2 (fsync=20ms; hosting db)");
+}
+
+static const char *way_back(const struct limit_result *result)
+{
+    static char said[512];
+    struct text text = TEXT(said);
+    text_clear(&text);
+    limit_back_add(&text, result, LANGUAGE_EN);
+    return said;
+}
+
+#define SHOP                                                                                       \
+    MACHINES "add server web on m1 stack=tomcat service=20ms\n" USERS "to=web rate=80/s "          \
+             "timeout=1s"
+
+static void without_retries_going_back_cures_it(void **unused)
+{
+    (void)unused;
+    const struct limit_result *result = found(SHOP " connections=50\n", 1, true);
+    assert_true(result->cured);
+    assert_in_range(result->recovers_at, result->limit * 79 / 100, result->limit * 81 / 100 + 1);
+    assert_null(strstr(way_back(result), "keeps failing"));
+}
+
+static void retries_keep_it_down(void **unused)
+{
+    (void)unused;
+    const struct limit_result *result = found(SHOP " connections=500 retry=3\n", 1, true);
+    assert_false(result->cured);
+    assert_in_range(result->recovers_at, 9, 21);
+    assert_non_null(strstr(way_back(result), "keeps failing"));
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test_teardown(threads_and_then_the_cores, search_close),
+        cmocka_unit_test_teardown(twins_move_together_and_their_full_threads_are_not_blamed,
+                                  search_close),
+        cmocka_unit_test_teardown(a_lock_is_named_and_so_is_the_path_that_was_measured,
+                                  search_close),
+        cmocka_unit_test_teardown(an_idle_twin_is_not_blamed, search_close),
+        cmocka_unit_test_teardown(a_lightly_loaded_twin_is_not_blamed, search_close),
+        cmocka_unit_test_teardown(auto_commit_is_no_growing_backlog, search_close),
+        cmocka_unit_test_teardown(two_walls_at_one_place_are_both_named, search_close),
+        cmocka_unit_test_teardown(a_pool_and_the_connections_of_its_database, search_close),
+        cmocka_unit_test_teardown(a_card, search_close),
+        cmocka_unit_test_teardown(a_link, search_close),
+        cmocka_unit_test_teardown(the_ports_of_a_balancer, search_close),
+        cmocka_unit_test_teardown(a_disk, search_close),
+        cmocka_unit_test_teardown(a_hot_row_has_no_setting, search_close),
+        cmocka_unit_test_teardown(a_hot_row_waits_for_each_fsync, search_close),
+        cmocka_unit_test_teardown(without_retries_going_back_cures_it, search_close),
+        cmocka_unit_test_teardown(retries_keep_it_down, search_close),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,295 @@
+/*
+ * What an app outside said is part of the run: any way of going through time plays it again.
+ */
+#include "lab/base/errors.h"
+#include "lab/session/history/external_input_log.h"
+#include "tests/unit/fixtures/dice.h"
+#include "tests/unit/fixtures/external_session_fixture.h"
+
+/* --- pieces ----------------------------------------------------------------------------------- */
+
+static void put(struct tape *tape, struct dice *dice, uint32_t most)
+{
+    static char words[200000];
+    struct tape_input input = {tape->time_ns + draw(dice, 3) * draw(dice, 100000), 0, false, {0}};
+    input.events = tape->events + draw(dice, 5);
+    input.repeated = draw(dice, 2) != 0;
+    input.input.kind = draw(dice, GUEST_LEAVES + 1);
+    input.input.number = draw(dice, 2000);
+    input.input.to = input.input.kind == GUEST_OPENS ? draw(dice, 900) : 0;
+    if (input.input.kind == GUEST_SAYS) {
+        input.input.bytes = draw(dice, most);
+        memset(words, (int)(input.input.bytes % 251), input.input.bytes + 1);
+        input.input.words = words;
+    }
+    assert_true(tape_put(tape, &input));
+}
+
+/* Of the first inputs of a tape, one number. */
+static uint64_t sum(const struct tape *tape, uint64_t count)
+{
+    struct tape_reader reader = tape_at(tape, 0);
+    struct tape_input input;
+    uint64_t all = 0;
+    for (uint64_t i = 0; i < count; i++) {
+        assert_true(tape_next(&reader, &input));
+        const struct guest_input *said_here = &input.input;
+        all = all * 31 + input.time_ns + input.events * 7 + said_here->kind + said_here->number +
+              said_here->to + input.repeated;
+        for (uint32_t b = 0; b < said_here->bytes; b += 977)
+            all = all * 31 + (unsigned char)said_here->words[b];
+    }
+    return all;
+}
+
+static void tapes_share_what_they_have_in_common(void **unused)
+{
+    (void)unused;
+    for (uint64_t seed = 1; seed <= 6; seed++) {
+        struct dice dice = {seed};
+        struct tape_memory memory = {0, TAPE_BYTES_MOST};
+        struct tape first = {.memory = &memory}, second = first, third = first;
+        uint32_t most = seed % 2 ? 200 : 150000; /* larger than a piece, too */
+        for (uint32_t i = 0; i < (seed % 2 ? 3000u : 30u); i++)
+            put(&first, &dice, most);
+        uint64_t common = draw(&dice, (uint32_t)first.count + 1), bytes = memory.bytes;
+        uint64_t of_common = sum(&first, common), of_first = sum(&first, first.count);
+        assert_true(tape_share(&second, &first, common));
+        assert_int_equal(memory.bytes, bytes);
+        put(&second, &dice, most);
+        put(&first, &dice, most);
+        put(&second, &dice, most);
+        assert_int_equal(sum(&first, first.count - 1), of_first);
+        assert_int_equal(sum(&second, common), of_common);
+        uint64_t of_second = sum(&second, second.count), count = second.count;
+        assert_true(tape_share(&third, &second, count));
+        assert_true(tape_join(&third, &first));
+        assert_int_equal(sum(&third, count), of_second);
+        assert_int_equal(third.count, count + first.count);
+        tape_cut(&first, common);
+        put(&first, &dice, most);
+        assert_int_equal(sum(&first, common), of_common);
+        assert_int_equal(sum(&third, count), of_second);
+        for (uint64_t i = 0; i < 20; i++) {
+            uint64_t number = draw(&dice, (uint32_t)count + 1);
+            struct tape_reader there = tape_at(&second, number);
+            struct tape_input input;
+            assert_int_equal(there.number, number);
+            if (tape_next(&there, &input))
+                assert_in_range(tape_before(&second, input.time_ns), 0, number);
+        }
+        assert_int_equal(tape_before(&second, second.time_ns + 1), second.count);
+        tape_clear(&first);
+        tape_clear(&second);
+        tape_clear(&third);
+        assert_int_equal(memory.bytes, 0);
+    }
+}
+
+/* --- the run ---------------------------------------------------------------------------------- */
+
+static void going_back_plays_it_again(void **unused)
+{
+    (void)unused;
+    struct session *session = served(SHOP, true, 0);
+    assert_false(says(session, 1, "PING"));
+    assert_true(does(session, GUEST_OPENS, 1));
+    to(session, SECOND_NS);
+    assert_true(says(session, 1, "SET order:1 tea"));
+    to(session, 2 * SECOND_NS);
+    assert_true(says(session, 1, "SET order:1 coffee"));
+    assert_true(says(session, 1, "SET order:2 cake"));
+    to(session, 3 * SECOND_NS);
+    assert_int_equal(heard_answers, 3);
+    uint64_t digest = session_digest(session);
+    assert_true(session_rewind(session, 2 * SECOND_NS));
+    assert_true(holds(session, "shop.commands == 1"));
+    assert_false(session_connected(session));
+    assert_false(says(session, 1, "SET order:1 nothing"));
+    assert_true(session_behind(session));
+    to(session, 3 * SECOND_NS);
+    assert_int_equal(session_digest(session), digest);
+    assert_int_equal(heard_answers, 3); /* it was another app's */
+    assert_string_equal(told(session, "tell cache GET order:1"), "\"coffee\"\n");
+    assert_true(session_rewind(session, 2 * SECOND_NS));
+    assert_string_equal(told(session, "tell cache GET order:1"), "\"tea\"\n");
+    session_close(session);
+}
+
+static void a_new_connection_goes_another_way(void **unused)
+{
+    (void)unused;
+    struct session *session = served(SHOP, true, 0);
+    struct session_branch branch;
+    assert_true(does(session, GUEST_OPENS, 1));
+    assert_true(does(session, GUEST_OPENS, 2));
+    assert_true(says(session, 1, "SET order:1 tea"));
+    to(session, SECOND_NS);
+    assert_true(says(session, 1, "SET order:1 coffee"));
+    to(session, 2 * SECOND_NS);
+    uint64_t left = session_digest(session);
+    assert_true(session_rewind(session, SECOND_NS));
+    assert_true(does(session, GUEST_OPENS, 1));
+    assert_true(session_connected(session));
+    assert_true(holds(session, "shop.connections == 1")); /* what else was open is closed */
+    assert_true(session_branch(session, 1, &branch));
+    assert_string_equal(branch.head->first, "an app connects to cache");
+    assert_true(says(session, 1, "SET order:2 cake"));
+    to(session, 3 * SECOND_NS);
+    uint64_t digest = session_digest(session);
+    line(session, "branch-go b1");
+    assert_int_equal(session_digest(session), left);
+    assert_false(says(session, 1, "PING"));
+    line(session, "branch-go b2");
+    assert_int_equal(session_digest(session), digest);
+    assert_string_equal(told(session, "tell cache GET order:1"), "\"tea\"\n");
+    assert_string_equal(told(session, "tell cache GET order:2"), "\"cake\"\n");
+    session_close(session);
+}
+
+static void twins_hear_the_same(void **unused)
+{
+    (void)unused;
+    struct session *session = served(SHOP, true, 0);
+    assert_true(does(session, GUEST_OPENS, 1));
+    assert_true(says(session, 1, "SET a 1"));
+    to(session, SECOND_NS);
+    line(session, "variant plain");
+    line(session, "variant cut kill cache");
+    assert_true(says(session, 1, "SET b 2"));
+    to(session, 2 * SECOND_NS);
+    assert_int_equal(heard_answers, 2);
+    assert_true(says(session, 1, "SET c 3"));
+    to(session, 3 * SECOND_NS);
+    uint64_t digest = session_digest(session);
+    assert_true(session_rewind(session, SECOND_NS));
+    to(session, 3 * SECOND_NS);
+    assert_int_equal(session_digest(session), digest);
+    line(session, "keep plain");
+    digest = session_digest(session);
+    assert_true(session_rewind(session, 0));
+    to(session, 3 * SECOND_NS);
+    assert_int_equal(session_digest(session), digest);
+    assert_string_equal(told(session, "tell cache GET c"), "\"3\"\n");
+    session_close(session);
+}
+
+static void a_full_tape_ends_what_an_app_may_say(void **unused)
+{
+    (void)unused;
+    struct session *session = served(SHOP, true, 200000);
+    struct error error;
+    char request[300] = "SET a ";
+    uint32_t said_so_far = 0;
+    memset(request + 6, 'v', 200);
+    assert_true(does(session, GUEST_OPENS, 1));
+    assert_false(session_input_full(session, &error));
+    while (says(session, 1, request)) {
+        to(session, session_now(session) + MS_NS);
+        said_so_far++;
+    }
+    assert_in_range(said_so_far, 200, 900);
+    assert_true(session_input_full(session, &error));
+    assert_int_equal(error.id, ERROR_TAPE_FULL);
+    to(session, session_now(session) + SECOND_NS);
+    struct value commands;
+    assert_true(session_figure(session, "shop.commands", &commands));
+    assert_int_equal(commands.number, said_so_far);
+    assert_true(does(session, GUEST_CLOSES, 1)); /* it can always hang up */
+    session_close(session);
+}
+
+static void passwords_are_kept_nowhere(void **unused)
+{
+    (void)unused;
+    static const char *const lines[][2] = {
+        {"AUTH secret", "AUTH ******"},
+        {"auth shop secret", "auth shop ******"},
+        {"HELLO 3 AUTH auth secret SETNAME a", "HELLO 3 AUTH auth ****** SETNAME a"},
+        {"CONFIG SET save no requirepass secret", "CONFIG SET save no requirepass ******"},
+        {"CONFIG SET MasterAuth secret", "CONFIG SET MasterAuth ******"},
+        {"CONFIG GET requirepass maxmemory", "CONFIG GET requirepass maxmemory"},
+        {"ACL SETUSER shop on >secret ~*", "ACL SETUSER shop on >****** ~*"},
+        {"SET auth secret", "SET auth secret"},
+    };
+    struct session *session = served(SHOP, true, 0);
+    assert_true(does(session, GUEST_OPENS, 1));
+    for (size_t i = 0; i < sizeof lines / sizeof *lines; i++)
+        assert_true(says(session, 1, lines[i][0]));
+    uint64_t inputs;
+    const struct tape *tape = history_tape(session_variant(session, 0)->history, &inputs);
+    struct tape_reader reader = tape_at(tape, inputs - sizeof lines / sizeof *lines);
+    struct tape_input input;
+    for (size_t i = 0; tape_next(&reader, &input); i++) {
+        char words[200] = "";
+        struct string word;
+        const char *at = input.input.words;
+        while (string_next(&at, input.input.words + input.input.bytes, &word))
+            snprintf(words + strlen(words), sizeof words - strlen(words), "%s%s",
+                     words[0] ? " " : "", word.at);
+        assert_string_equal(words, lines[i][1]);
+    }
+    session_close(session);
+}
+
+/* Requests, faults, pauses and rewinds by chance: what stands is played again to the same digest.
+ */
+static void any_run_can_be_repeated(void **unused)
+{
+    (void)unused;
+    static const char *const faults[][2] = {{"pause cache for 300ms", "scheduled"},
+                                            {"power-cut redis-1", "after 50ms power-on redis-1"},
+                                            {"restart cache after 50ms", "scheduled"},
+                                            {"cut laptop redis-1", "after 100ms heal all"},
+                                            {"set cache appendonly=yes", "scheduled"}};
+    struct dice dice = {5};
+    struct error error;
+    char request[64];
+    struct session *session = served(SHOP, true, 0);
+    for (uint32_t step = 0; step < 3000; step++) {
+        uint32_t choice = draw(&dice, 400), number = 1 + draw(&dice, 4);
+        if (choice < 6)
+            for (uint32_t fault = draw(&dice, 5), i = 0; i < 2; i++)
+                session_line(session, faults[fault][i], &error);
+        else if (choice < 8)
+            assert_true(
+                session_rewind(session, session_now(session) / 100 * (80 + draw(&dice, 21))));
+        else if (choice < 60)
+            does(session, draw(&dice, 5) ? GUEST_OPENS : GUEST_CLOSES, number);
+        else if (choice < 200)
+            session_advance(session, session_now(session) + draw(&dice, 40000) * 1000, 0);
+        snprintf(request, sizeof request, "%s k:%u %u", draw(&dice, 3) ? "SET" : "LPUSH",
+                 draw(&dice, 50), step);
+        says(session, number, request);
+    }
+    uint64_t end_ns = session_tip(session) + SECOND_NS;
+    to(session, end_ns);
+    uint64_t digest = session_digest(session), events = session_events(session);
+    assert_true(holds(session, "shop.acked >= 100"));
+    for (uint32_t i = 0; i < 4; i++) {
+        assert_true(session_rewind(session, end_ns / 4 * draw(&dice, 4)));
+        to(session, end_ns);
+        assert_int_equal(session_digest(session), digest);
+        assert_int_equal(session_events(session), events);
+    }
+    line(session, "branch whole");
+    assert_true(session_rewind(session, end_ns / 2));
+    assert_true(does(session, GUEST_OPENS, 1));
+    line(session, "branch-go whole");
+    assert_int_equal(session_digest(session), digest);
+    session_close(session);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(tapes_share_what_they_have_in_common),
+        cmocka_unit_test(going_back_plays_it_again),
+        cmocka_unit_test(a_new_connection_goes_another_way),
+        cmocka_unit_test(twins_hear_the_same),
+        cmocka_unit_test(a_full_tape_ends_what_an_app_may_say),
+        cmocka_unit_test(passwords_are_kept_nowhere),
+        cmocka_unit_test(any_run_can_be_repeated),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,82 @@
+/*
+ * What someone at a desk reads: who does not answer, and where a file differs from its process.
+ */
+#include "sim/reachability.h"
+#include "tests/unit/fixtures/session_fixture.h"
+
+static void reach_says(struct session *session, const char *name, enum reach_end end,
+                       const char *expected)
+{
+    const struct world *world = session_variant(session, 0)->world;
+    uint32_t id = component_find(world, name);
+    char words[200] = "";
+    assert_int_equal(world_reach(world, id).end, end);
+    reach_add(&TEXT(words), world, id, end);
+    assert_string_equal(words, expected);
+}
+
+static void a_part_out_of_reach_says_what_its_client_program_says(void **unused)
+{
+    static const struct {
+        const char *before;
+        enum reach_end end;
+        const char *says;
+    } rows[] = {{"kill cache", REACH_REFUSED,
+                 "Could not connect to Redis at cache:6379: Connection refused\n"},
+                {"start cache", REACH_ANSWERS, ""},
+                {"pause cache", REACH_SILENT, ""},
+                {"resume cache", REACH_ANSWERS, ""},
+                {"isolate redis-1", REACH_TIMED_OUT,
+                 "Could not connect to Redis at cache:6379: Connection timed out\n"},
+                {"heal redis-1", REACH_ANSWERS, ""},
+                {"power-cut redis-1", REACH_NO_ROUTE,
+                 "Could not connect to Redis at cache:6379: No route to host\n"}};
+    (void)unused;
+    struct session *session = opened(WORLD);
+    refused(session, "tell nobody PING", ERROR_NOTHING_NAMED, 6);
+    for (unsigned i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        line(session, "run 100ms");
+        line(session, rows[i].before);
+        line(session, "run 100ms");
+        reach_says(session, "cache", rows[i].end, rows[i].says);
+    }
+    reach_says(session, "redis-1", REACH_NO_ROUTE,
+               "ssh: connect to host redis-1 port 22: No route to host\n");
+    session_close(session);
+}
+
+static void tell_to_a_stopped_part_says_how_to_start_it(void **unused)
+{
+    (void)unused;
+    struct session *session = opened(WORLD "kill cache\n");
+    session_build(session);
+    refused(session, "tell cache PING", ERROR_NOT_UP, 6);
+    session_close(session);
+}
+
+static void show_says_where_the_file_differs_from_the_process(void **unused)
+{
+    (void)unused;
+    struct session *session = opened(WORLD);
+    session_build(session);
+    line(session, "show cache");
+    assert_null(strstr(said, "config file:"));
+    line(session, "tell cache CONFIG SET appendonly yes save \"60 1\"");
+    line(session, "show cache");
+    assert_non_null(strstr(said, " yes  (config file: no)\n"));
+    assert_non_null(strstr(said, " 60 1  (config file: \"\")\n"));
+    session_language(session, LANGUAGE_KO);
+    line(session, "show cache");
+    assert_non_null(strstr(said, " yes  (설정 파일: no)\n"));
+    session_close(session);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_part_out_of_reach_says_what_its_client_program_says),
+        cmocka_unit_test(tell_to_a_stopped_part_says_how_to_start_it),
+        cmocka_unit_test(show_says_where_the_file_differs_from_the_process),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

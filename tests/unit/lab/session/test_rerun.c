@@ -1,0 +1,365 @@
+/*
+ * A run with an app outside is given away as text and repeated there, with its data or without; and
+ * played again with another setting.
+ */
+#include <unistd.h>
+
+#include "tests/unit/fixtures/dice.h"
+#include "tests/unit/fixtures/external_session_fixture.h"
+#include "tests/unit/fixtures/shared_run.h"
+
+#include "lab/base/errors.h"
+
+static void share(struct session *session, struct shared *shared)
+{
+    shared->used = 0;
+    assert_true(session_share(session, line_keep, shared));
+}
+
+/* Opens, meets its digests, ends where the run ended, and is shared as the same text. */
+static void assert_repeats(struct session *session)
+{
+    static struct shared first, second;
+    uint64_t digest = session_digest(session), end_ns = session_now(session);
+    share(session, &first);
+    struct session *other = served(first.words, false, 0);
+    assert_int_not_equal(session_finish(other, end_ns), SESSION_FAILED);
+    assert_int_equal(session_digest(other), digest);
+    share(other, &second);
+    assert_string_equal(strstr(first.words, "\nheard"), strstr(second.words, "\nheard"));
+    session_close(other);
+}
+
+/* --- shared ----------------------------------------------------------------------------------- */
+
+static void a_shared_run_holds_what_was_said(void **unused)
+{
+    (void)unused;
+    static struct shared shared;
+    struct session *session = served(SHOP, true, 0);
+    struct guest_input port = {.kind = GUEST_SERVES, .port = 16379};
+    port.to = component_find(session_variant(session, 0)->world, "cache");
+    assert_true(session_input(session, &port));
+    assert_true(does(session, GUEST_OPENS, 1));
+    assert_true(says(session, 1, "SET order:1 tea"));
+    to(session, SECOND_NS);
+    line(session, "pause cache for 100ms");
+    assert_true(says(session, 1, "SET order:\n\x1b[2J%\xff \"quoted\\\" 커피"));
+    assert_true(does(session, GUEST_CLOSES, 1));
+    to(session, 2 * SECOND_NS);
+    share(session, &shared);
+    assert_non_null(
+        strstr(shared.words, "# contains 2 requests from your app, including 2 unmasked values"));
+    assert_non_null(strstr(shared.words, "heard 0s 0 serves cache 16379\n"));
+    assert_non_null(strstr(shared.words, " 1 opens cache\n"));
+    assert_non_null(strstr(shared.words, "SET order:1 tea\n"));
+    assert_non_null(
+        strstr(shared.words, "SET order:%0A%1B[2J%25%FF \"\\\"quoted\\\\\\\"\" 커피\n"));
+    assert_repeats(session);
+    session_close(session);
+}
+
+static void requests_of_any_length_are_written(void **unused)
+{
+    (void)unused;
+    static char words[60000];
+    static const uint32_t lengths[] = {0, 1, 990, 999, 1000, 1001, 5000, 30000};
+    struct session *session = served(SHOP, true, 0);
+    char *at = string_pack(words, string_of("RPUSH"));
+    at = string_pack(at, string_of("list"));
+    for (size_t i = 0; i < sizeof lengths / sizeof *lengths; i++) {
+        static char word[30001];
+        memset(word, i % 2 ? 'a' : '\n', lengths[i]);
+        at = string_pack(at, (struct string){word, lengths[i]});
+    }
+    for (unsigned i = 0; i < 100; i++)
+        at = string_pack(at, string_of("x"));
+    struct guest_input input = {.kind = GUEST_SAYS, .number = 1, .wire_bytes = 50000};
+    input.words = words;
+    input.bytes = (uint32_t)(at - words);
+    assert_true(does(session, GUEST_OPENS, 1));
+    assert_true(session_input(session, &input));
+    to(session, SECOND_NS);
+    assert_repeats(session);
+    session_close(session);
+}
+
+static void broken_lines_are_named(void **unused)
+{
+    (void)unused;
+    static const struct {
+        const char *line;
+        const struct error_code *id;
+        uint32_t column;
+    } lines[] = {
+        {"heard", ERROR_MISSING_WORD, 1},
+        {"heard 1s", ERROR_MISSING_WORD, 7},
+        {"heard soon 0 1 reads", ERROR_BAD_VALUE, 7},
+        {"heard 1s 0 1 shouts", ERROR_NOT_A_CHOICE, 14},
+        {"heard 1s 0 1 opens", ERROR_MISSING_WORD, 14},
+        {"heard 1s 0 1 opens Cache", ERROR_BAD_NAME, 20},
+        {"heard 1s 0 99999999 reads", ERROR_OUT_OF_RANGE, 12},
+        {"heard 1s 0 1 closes now", ERROR_EXTRA_WORD, 21},
+        {"heard 1s 0 1 says", ERROR_MISSING_WORD, 14},
+        {"heard 1s 0 1 says SET a %0", ERROR_BAD_BYTE, 25},
+        {"heard more a", ERROR_NOTHING_SAID, 7},
+        {"heard 1s 9 1 reads\nheard 1s 8 1 reads", ERROR_HEARD_EARLIER, 7},
+        {"heard 1s 0 1 says PING\nact 1s 0 heal all\nheard rest a", ERROR_NOTHING_SAID, 7},
+    };
+    static const struct session_options options = {.arena_bytes = 64 << 20};
+    for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
+        struct error error;
+        char script[200];
+        uint32_t number = 1;
+        for (const char *c = lines[i].line; *c; c++)
+            number += *c == '\n';
+        snprintf(script, sizeof script, "%s\nseed 1\n", lines[i].line);
+        assert_null(session_open(script, strlen(script), &options, &error));
+        if (error.id != lines[i].id || error.column != lines[i].column || error.line != number)
+            fail_msg("%s: error `%s` in %u:%u", lines[i].line,
+                     error_template(error.id, LANGUAGE_EN), error.line, error.column);
+    }
+}
+
+static void letters_stand_for_data(void **unused)
+{
+    (void)unused;
+    static char text[65536];
+    struct session *session = served(SHOP, true, 0);
+    struct error error;
+    char path[] = "/tmp/outage-test-XXXXXX";
+    int descriptor = mkstemp(path);
+    assert_true(descriptor >= 0);
+    close(descriptor);
+    assert_true(does(session, GUEST_OPENS, 1));
+    assert_true(says(session, 1, "SET user:7 alice EX 100"));
+    assert_true(says(session, 1, "HSET cart:7 alice 5551234 bob 3"));
+    assert_true(says(session, 1, "HGET cart:7 alice"));
+    assert_true(says(session, 1, "SET count 41"));
+    assert_true(says(session, 1, "INCR count"));
+    to(session, SECOND_NS);
+    assert_true(session_share_file(session, path, true, &error));
+    session_close(session);
+    FILE *file = fopen(path, "r");
+    assert_non_null(file);
+    text[fread(text, 1, sizeof text - 1, file)] = 0;
+    fclose(file);
+    remove(path);
+    assert_null(strstr(text, "alice"));
+    assert_null(strstr(text, "5551234"));
+    assert_non_null(strstr(text, "says SET user:7 aaaaa EX 100\n"));
+    assert_non_null(strstr(text, "says HSET cart:7 aaaaa "));
+    assert_non_null(strstr(text, "says HGET cart:7 aaaaa\n"));
+    assert_non_null(strstr(text, "with 7 values masked"));
+    session = served(text, false, 0);
+    assert_int_not_equal(session_finish(session, SECOND_NS), SESSION_FAILED);
+    assert_true(holds(session, "shop.refused == 0"));
+    session_close(session);
+}
+
+/* --- any run ---------------------------------------------------------------------------------- */
+
+static void any_run_can_be_shared(void **unused)
+{
+    (void)unused;
+    static const char *const faults[] = {"pause cache for 80ms",
+                                         "restart cache after 50ms",
+                                         "set cache appendonly=yes",
+                                         "variant a",
+                                         "keep a",
+                                         "mark here"};
+    static const uint32_t ends[] = {GUEST_OPENS,  GUEST_OPENS,  GUEST_OPENS,
+                                    GUEST_CLOSES, GUEST_CLOSES, GUEST_LEAVES};
+    for (uint64_t seed = 1; seed <= 4; seed++) {
+        struct dice dice = {seed};
+        struct error error;
+        char request[64];
+        struct session *session = served(SHOP, true, 0);
+        for (uint32_t step = 0; step < 500; step++) {
+            uint32_t choice = draw(&dice, 200), number = 1 + draw(&dice, 4);
+            if (choice < 6)
+                session_line(session, faults[draw(&dice, 6)], &error);
+            else if (choice < 8)
+                session_line(session, "rewind -90ms", &error);
+            else if (choice < 40)
+                does(session, ends[draw(&dice, 6)], number);
+            else if (choice < 100)
+                session_advance(session, session_now(session) + draw(&dice, 40000) * 1000, 0);
+            snprintf(request, sizeof request, "SET k:%u %u", draw(&dice, 50), step);
+            says(session, number, request);
+        }
+        to(session, session_tip(session) + SECOND_NS);
+        assert_repeats(session);
+        session_close(session);
+    }
+}
+
+/* --- again ------------------------------------------------------------------------------------ */
+
+static void another_setting_keeps_what_was_lost(void **unused)
+{
+    (void)unused;
+    struct session *session = served("seed 7\nmachine redis-1\nmachine laptop\nadd store cache on "
+                                     "redis-1 save=\"\"\nadd guest shop on laptop\n",
+                                     true, 0);
+    assert_true(does(session, GUEST_OPENS, 1));
+    assert_true(says(session, 1, "SET order:1 tea"));
+    assert_true(says(session, 1, "SET order:2 cake"));
+    to(session, 2 * SECOND_NS);
+    line(session, "power-cut redis-1");
+    to(session, 3 * SECOND_NS);
+    line(session, "power-on redis-1");
+    to(session, 5 * SECOND_NS);
+    uint64_t digest = session_digest(session);
+    assert_non_null(strstr(told(session, "report app"), "order:1"));
+    assert_non_null(strstr(said, "lost"));
+    refused(session, "again", ERROR_MISSING_WORD, 1);
+    refused(session, "again run 5s", ERROR_NOT_SCHEDULABLE, 7);
+    refused(session, "again set cache appendonly=yes; set cache appendfsync=often",
+            ERROR_NOT_A_CHOICE, 55);
+    assert_int_equal(session_digest(session), digest);
+    assert_non_null(
+        strstr(told(session, "again set cache appendonly=yes; set cache appendfsync=always"),
+               "Survived only with the change: order:"));
+    assert_non_null(strstr(said, "first: 0 of the app's 2 keys survived."));
+    assert_non_null(strstr(said, "again: 2 of the app's 2 keys survived."));
+    assert_int_equal(session_now(session), 5 * SECOND_NS);
+    assert_int_equal(session_variants(session), 2);
+    assert_int_equal(trace_digest(session_variant(session, 0)->world), digest);
+    refused(session, "again set cache appendonly=no", ERROR_AGAIN_FORKED, 1);
+    uint64_t both = session_digest(session);
+    assert_repeats(session);
+    assert_true(session_rewind(session, SECOND_NS));
+    to(session, 5 * SECOND_NS);
+    assert_int_equal(session_digest(session), both);
+    line(session, "unfork");
+    assert_int_equal(session_variants(session), 1);
+    assert_int_equal(session_now(session), 5 * SECOND_NS);
+    assert_int_equal(session_digest(session), digest);
+    line(session, "again set cache appendonly=yes");
+    line(session, "keep again");
+    assert_string_equal(told(session, "tell cache GET order:1"), "\"tea\"\n");
+    assert_repeats(session);
+    session_close(session);
+}
+
+/* The app goes on after the fault, and writes its first key anew: the loss stays what it was. */
+static void what_comes_after_the_fault_hides_no_loss(void **unused)
+{
+    (void)unused;
+    struct session *session = served("seed 7\nmachine redis-1\nmachine laptop\nadd store cache on "
+                                     "redis-1 save=\"\"\nadd guest shop on laptop\n",
+                                     true, 0);
+    assert_true(does(session, GUEST_OPENS, 1));
+    assert_true(says(session, 1, "SET session:1 x"));
+    assert_true(says(session, 1, "SAVE"));
+    assert_true(says(session, 1, "DEL session:1"));
+    assert_true(says(session, 1, "SET order:1 ann"));
+    to(session, 2 * SECOND_NS);
+    line(session, "power-cut redis-1");
+    to(session, 3 * SECOND_NS);
+    line(session, "power-on redis-1");
+    to(session, 4 * SECOND_NS);
+    assert_non_null(strstr(told(session, "report app"), "the deletion was lost"));
+    assert_true(does(session, GUEST_OPENS, 2));
+    assert_true(says(session, 2, "SET order:1 bob"));
+    assert_true(says(session, 2, "SET order:2 eve"));
+    assert_true(says(session, 2, "SET session:1 y"));
+    to(session, 5 * SECOND_NS);
+    told(session, "again set cache appendonly=yes appendfsync=always");
+    assert_non_null(strstr(said, "before the fault at 00:02.0"));
+    assert_non_null(strstr(said, "first: 0 of the app's 1 keys survived."));
+    assert_non_null(strstr(said, "again: 1 of the app's 1 keys survived."));
+    assert_non_null(strstr(said, "Survived only with the change: order:1\n"));
+    assert_non_null(strstr(said, "Deletion lost only without the change: session:1\n"));
+    session_close(session);
+}
+
+/* As redis-cli and PHP do it: a connection for each request, closed when the answer is there. */
+static void short_connections_wait_for_slower_answers(void **unused)
+{
+    (void)unused;
+    struct session *session = served("seed 7\nmachine redis-1\nmachine laptop\nadd store cache on "
+                                     "redis-1 save=\"\"\nadd guest shop on laptop\n",
+                                     true, 0);
+    char request[64];
+    for (uint32_t i = 0; i < 20; i++) {
+        assert_true(does(session, GUEST_OPENS, 1));
+        snprintf(request, sizeof request, "SET order:%u tea", i);
+        assert_true(says(session, 1, request));
+        to(session, session_now(session) + 5 * MS_NS);
+        assert_true(holds(session, "shop.in_flight == 0"));
+        assert_true(does(session, GUEST_CLOSES, 1));
+    }
+    assert_true(does(session, GUEST_OPENS, 1));
+    assert_true(says(session, 1, "SET order:last tea"));
+    assert_true(does(session, GUEST_LEAVES, 1)); /* it did not wait for the answer */
+    to(session, SECOND_NS);
+    assert_true(holds(session, "shop.acked == 20"));
+    line(session, "power-cut redis-1");
+    to(session, 2 * SECOND_NS);
+    line(session, "power-on redis-1");
+    to(session, 4 * SECOND_NS);
+    assert_non_null(
+        strstr(told(session, "again set cache appendonly=yes; set cache appendfsync=always"),
+               "first: 0 of the app's 20 keys survived."));
+    assert_non_null(strstr(said, "again: 20 of the app's 20 keys survived."));
+    assert_true(holds(session, "shop.connections == 0"));
+    assert_repeats(session);
+    session_close(session);
+}
+
+/* A terminal would clear its screen for this key. */
+static void a_key_stays_text(void **unused)
+{
+    (void)unused;
+    struct session *session = served(SHOP, true, 0);
+    assert_true(does(session, GUEST_OPENS, 1));
+    assert_true(says(session, 1, "SET a\x1b[2J\xff 1"));
+    to(session, SECOND_NS);
+    assert_non_null(strstr(told(session, "report app"), "a.[2J. "));
+    assert_null(strchr(said, '\x1b'));
+    session_close(session);
+}
+
+/* Apps wait at their ports: it only looks, as often as one likes. */
+static void an_app_stays_connected(void **unused)
+{
+    (void)unused;
+    struct session *session = served(SHOP, true, 0);
+    session_set_served(session, true);
+    assert_true(does(session, GUEST_OPENS, 1));
+    assert_true(says(session, 1, "SET order:1 tea"));
+    to(session, SECOND_NS);
+    uint64_t digest = session_digest(session);
+    for (int i = 0; i < 2; i++) {
+        line(session, "again set cache appendonly=yes");
+        assert_int_equal(session_variants(session), 1);
+        assert_int_equal(session_digest(session), digest);
+        assert_int_equal(session_now(session), SECOND_NS);
+        assert_false(session_behind(session));
+        assert_true(session_connected(session));
+    }
+    assert_true(says(session, 1, "SET order:2 cake"));
+    to(session, 2 * SECOND_NS);
+    assert_true(holds(session, "shop.acked == 2"));
+    assert_repeats(session);
+    session_close(session);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_shared_run_holds_what_was_said),
+        cmocka_unit_test(requests_of_any_length_are_written),
+        cmocka_unit_test(broken_lines_are_named),
+        cmocka_unit_test(letters_stand_for_data),
+        cmocka_unit_test(any_run_can_be_shared),
+        cmocka_unit_test(another_setting_keeps_what_was_lost),
+        cmocka_unit_test(what_comes_after_the_fault_hides_no_loss),
+        cmocka_unit_test(short_connections_wait_for_slower_answers),
+        cmocka_unit_test(a_key_stays_text),
+        cmocka_unit_test(an_app_stays_connected),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,236 @@
+/* The add menu gives servers and workers Spring's defaults, and Del takes them away again. */
+#include "tests/unit/fixtures/build_fixture.h"
+
+#include "lab/world_edit/mitigation.h"
+
+static void assert_value(struct session *session, const char *name, const char *key,
+                         const char *value)
+{
+    char now[200] = "";
+    setting_add(&TEXT(now), world_of(session), component_find(world_of(session), name), key);
+    if (strcmp(now, value) != 0)
+        fail_msg("%s has %s=%s instead of %s after:\n%s", name, key, now, value, story);
+}
+
+static void fail_on_warning(void *user, const struct warning *warning)
+{
+    (void)user;
+    fail_msg("%s after:\n%s", warning->text, story);
+}
+
+static void assert_script_has_no_warning(const char *script)
+{
+    struct session_options options = {.output.warning = fail_on_warning};
+    struct error error;
+    struct session *session = session_open(script, strlen(script), &options, &error);
+    assert_non_null(session);
+    assert_int_not_equal(session_build(session), SESSION_FAILED);
+    assert_true(session_line(session, "run 1ms", &error));
+    session_close(session);
+}
+
+/* Neither the commands of the plans nor the saved file may cause a warning. */
+static void assert_no_warning(struct session *session)
+{
+    char *file = recipe_write(session, 0, true);
+    assert_null(strstr(file, "unset"));
+    assert_script_has_no_warning(file);
+    assert_script_has_no_warning(story);
+    free(file);
+}
+
+static struct session *empty_sandbox(void)
+{
+    story[0] = 0;
+    return opened("");
+}
+
+static void mitigate(struct session *session, const char *name)
+{
+    const struct cure *cure = cures;
+    while (strcmp(cure->name[LANGUAGE_EN], name) != 0)
+        cure++;
+    assert_true(cure_is_offered(cure, world_of(session)));
+    plan_cure(&plan, world_of(session), cure, "cache");
+    assert_null(plan.refusal);
+    carry_out(session);
+}
+
+static void the_order_does_not_matter(void **state)
+{
+    static const enum addition_id parts[] = {ADD_WEB, ADD_CACHE, ADD_MYSQL};
+    (void)state;
+    for (unsigned order = 0; order < 6; order++) {
+        struct session *session = empty_sandbox();
+        for (unsigned i = 0; i < 3; i++)
+            add(session, parts[(order + i * (1 + order / 3)) % 3], "");
+        add(session, ADD_SECOND, "web");
+        assert_value(session, "web", "redis_client", "lettuce");
+        assert_value(session, "web", "open-in-view", "yes");
+        assert_value(session, "web-2", "redis_client", "lettuce");
+        assert_no_warning(session);
+        take_out(session, order % 2 ? "cache" : "db");
+        take_out(session, order % 2 ? "db" : "cache");
+        assert_value(session, "web-2", "redis_client", "pool");
+        assert_value(session, "web-2", "open-in-view", "no");
+        assert_no_warning(session);
+        add(session, ADD_CACHE, "web");
+        assert_value(session, "web-2", "redis_client", "lettuce");
+        assert_file_builds_the_same(session);
+        session_close(session);
+    }
+}
+
+static void the_users_settings_stay(void **state)
+{
+    struct session *session = empty_sandbox();
+    (void)state;
+    add(session, ADD_WEB, "");
+    type(session, "set web spring.data.redis.client-type=jedis open-in-view=no");
+    for (unsigned round = 0; round < 2; round++) {
+        add(session, ADD_MYSQL, "web");
+        add(session, ADD_CACHE, "web");
+        assert_value(session, "web", "redis_client", "pool");
+        assert_value(session, "web", "open-in-view", "no");
+        take_out(session, "cache");
+        take_out(session, "db");
+    }
+    session_close(session);
+}
+
+static void a_copy_is_like_its_original(void **state)
+{
+    struct session *session = opened(
+        "machine a\nadd store r on a\nadd server web on a calls=r\nadd client c on a to=web\n");
+    (void)state;
+    add(session, ADD_SECOND, "web");
+    assert_value(session, "web-2", "redis_client", "pool");
+    session_close(session);
+}
+
+static void a_read_replica_or_an_event_loop_rules_out_open_in_view(void **state)
+{
+    (void)state;
+    for (unsigned way = 0; way < 4; way++) {
+        struct session *session = empty_sandbox();
+        add(session, way == 1 ? ADD_MYSQL : ADD_WEB, "");
+        if (way >= 2)
+            type(session, way == 2 ? "set web stack=netty" : "set web stack=webflux");
+        add(session, way == 1 ? ADD_REPLICA : ADD_MYSQL, way == 1 ? "db" : "");
+        if (way < 2) {
+            add(session, way == 1 ? ADD_WEB : ADD_REPLICA, "db");
+            type(session, "set web read_from=db-2");
+            assert_no_warning(session);
+        }
+        assert_value(session, "web", "open-in-view", "no");
+        session_close(session);
+    }
+}
+
+static void an_added_chat_compresses_as_tomcat_does_with_browsers(void **state)
+{
+    struct session *session = empty_sandbox();
+    (void)state;
+    add(session, ADD_CHAT, "");
+    assert_no_warning(session);
+    type(session, "run 1s");
+    assert_int_equal(figure(session, "people.connections"), 200);
+    assert_in_range(figure(session, "chat.native_memory") / 200, 88000, 105000);
+    session_close(session);
+}
+
+static void a_second_tier_takes_the_settings_with_the_calls(void **state)
+{
+    struct session *session = empty_sandbox();
+    (void)state;
+    add(session, ADD_WEB, "");
+    add(session, ADD_MYSQL, "web");
+    add(session, ADD_CACHE, "web");
+    add(session, ADD_WEB, "web");
+    assert_value(session, "api", "redis_client", "lettuce");
+    assert_value(session, "api", "open-in-view", "yes");
+    assert_value(session, "web", "redis_client", "pool");
+    assert_value(session, "web", "open-in-view", "no");
+    session_close(session);
+}
+
+static void a_worker_is_a_spring_listener(void **state)
+{
+    (void)state;
+    for (unsigned is_kafka = 0; is_kafka < 2; is_kafka++) {
+        struct session *session = empty_sandbox();
+        add(session, ADD_WEB, "");
+        add(session, is_kafka ? ADD_KAFKA : ADD_QUEUE, "web");
+        assert_no_warning(session);
+        add(session, ADD_CACHE, "mail");
+        assert_value(session, "mail", "redis_client", "lettuce");
+        assert_value(session, "mail", "max-failures", is_kafka ? "10" : "no");
+        assert_value(session, "mail", is_kafka ? "commit" : "prefetch", is_kafka ? "batch" : "250");
+        assert_true(is_kafka || strstr(story, "default-requeue-rejected=yes"));
+        assert_no_warning(session);
+        take_out(session, "cache");
+        assert_no_warning(session);
+        session_close(session);
+    }
+}
+
+static void lettuce_misses_a_failover_until_it_is_mitigated(void **state)
+{
+    (void)state;
+    for (unsigned is_fixed = 0; is_fixed < 2; is_fixed++) {
+        struct session *session = empty_sandbox();
+        add(session, ADD_WEB, "");
+        assert_false(cure_is_offered(cures, world_of(session)));
+        add(session, ADD_CACHE, "web");
+        add(session, ADD_SENTINELS, "cache");
+        mitigate(session, "Redis timeout");
+        if (is_fixed)
+            mitigate(session, "Follow failovers");
+        assert_no_warning(session);
+        type(session, "set users rate=20/s");
+        type(session, "run 2s");
+        type(session, "power-cut redis-1");
+        type(session, "run 20s");
+        int64_t failed = figure(session, "users.failed");
+        type(session, "run 5s");
+        assert_int_equal(figure(session, "users.failed") == failed, is_fixed);
+        session_close(session);
+    }
+}
+
+static void set_accepts_the_names_of_spring(void **state)
+{
+    struct session *session = empty_sandbox();
+    (void)state;
+    add(session, ADD_WEB, "");
+    add(session, ADD_KAFKA, "web");
+    type(session, "set web spring.data.redis.lettuce.read-from=upstream "
+                  "spring.data.redis.lettuce.cluster.refresh.period=30000 "
+                  "spring.kafka.producer.properties.max.block.ms=500");
+    type(session, "set mail spring.kafka.listener.ack-mode=RECORD "
+                  "spring.kafka.listener.concurrency=6 spring.kafka.consumer.max-poll-records=7");
+    assert_value(session, "web", "lettuce.read-from", "upstream");
+    assert_value(session, "web", "cluster.refresh.period", "30s");
+    assert_value(session, "web", "max.block.ms", "500");
+    assert_value(session, "mail", "commit", "after");
+    assert_value(session, "mail", "concurrency", "6");
+    assert_value(session, "mail", "max.poll.records", "7");
+    assert_file_builds_the_same(session);
+    session_close(session);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_order_does_not_matter),
+        cmocka_unit_test(the_users_settings_stay),
+        cmocka_unit_test(a_copy_is_like_its_original),
+        cmocka_unit_test(a_read_replica_or_an_event_loop_rules_out_open_in_view),
+        cmocka_unit_test(a_second_tier_takes_the_settings_with_the_calls),
+        cmocka_unit_test(a_worker_is_a_spring_listener),
+        cmocka_unit_test(lettuce_misses_a_failover_until_it_is_mitigated),
+        cmocka_unit_test(an_added_chat_compresses_as_tomcat_does_with_browsers),
+        cmocka_unit_test(set_accepts_the_names_of_spring),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,433 @@
+/*
+ * What became of the keys of an app outside: what it wanted to go is not lost, and what it deleted
+ * may come back.
+ */
+#include "tests/unit/fixtures/external_app_fixture.h"
+
+#include "sim/redis/store.h"
+#include "tests/unit/fixtures/dice.h"
+
+#define KEYS 128u
+
+/* The app's keys with a letter for each: "a+ b? c~" ...; see `letters`. */
+static const char *keys_of(struct world *world)
+{
+    static const char letters[] = {
+        [GUEST_KEY_SAFE] = '+',    [GUEST_KEY_AT_RISK] = '?', [GUEST_KEY_OLD] = '~',
+        [GUEST_KEY_GONE] = 'x',    [GUEST_KEY_WAS] = '<',     [GUEST_KEY_BACK] = '!',
+        [GUEST_KEY_UNDELETE] = '.'};
+    static char said[2000];
+    struct guest_key keys[KEYS];
+    struct text text = TEXT(said);
+    struct guest_key_counts counts = guest_keys(world, component_find(world, "app"), keys, KEYS);
+    text_clear(&text);
+    text_add(&text, "");
+    for (uint32_t i = 0; i < counts.all + counts.back + counts.undelete; i++) {
+        if (keys[i].rewritten)
+            continue; /* see losses_of */
+        text_add(&text, text.used == 0 ? "" : " ");
+        store_key_name(&text, world, keys[i].key);
+        text_add_char(&text, letters[keys[i].state]);
+    }
+    return said;
+}
+
+static void assert_keys(struct world *world, const char *when, const char *expected)
+{
+    if (strcmp(keys_of(world), expected) != 0)
+        fail_msg("%s: `%s`, not `%s`", when, keys_of(world), expected);
+}
+
+/* What became of the key by the last fault: + as the app left it, x gone, < older, ! there though
+ * deleted. */
+static char found(struct world *world, const char *name)
+{
+    static struct guest_key writes[2000];
+    uint32_t app = component_find(world, "app");
+    uint64_t down_ns = ledger_fault_ns(world, app);
+    uint64_t fault_ns = down_ns != 0 ? down_ns : world->now_ns;
+    uint32_t count = guest_writes(world, app, fault_ns, writes, 2000);
+    for (uint32_t i = 0; i < count; i++) {
+        char key[40];
+        struct text text = TEXT(key);
+        struct store_key is;
+        text_clear(&text);
+        store_key_name(&text, world, writes[i].key);
+        if (strcmp(key, name) == 0)
+            return (char)(!store_key_found(world, writes[i].write, fault_ns, &is) ? ' '
+                          : is.deleted                                            ? '!'
+                          : !is.lost                                              ? '+'
+                          : is.there                                              ? '<'
+                                                                                  : 'x');
+    }
+    return ' ';
+}
+
+static void power_off_and_on(struct world *world)
+{
+    plain_say(world, "power-cut redis-1");
+    run_more_ms(world, 500);
+    plain_say(world, "power-on redis-1");
+    run_more_ms(world, 2000);
+    plain_check(world);
+}
+
+/* --- what an app wants to go -------------------------------------------------------------------
+ */
+
+static void what_an_app_removes_is_not_lost(void **unused)
+{
+    (void)unused;
+    static const struct {
+        const char *first, *then, *left;
+    } rows[] = {
+        {"SET k v", "DEL k", ""},
+        {"SET k v", "GETDEL k", ""},
+        {"SET k v", "EXPIRE k 0", ""},
+        {"SET k v", "PEXPIRE k 100", ""},
+        {"SET k v EX 1", "PING", ""},
+        {"SET k v PX 50", "GET k", ""},
+        {"SET k v", "RENAME k n", "n?"},
+        {"SADD k a", "SPOP k", ""},
+        {"RPUSH k a b", "LPOP k 2", ""},
+        {"RPUSH k a", "RPOPLPUSH k n", "n?"},
+        {"HSET k f v", "HDEL k f", ""},
+        {"ZADD k 1 a", "ZPOPMIN k", ""},
+        {"SADD k a", "SINTERSTORE k k none", ""},
+        {"MSET k v n v", "FLUSHALL", ""},
+        {"MSET k v n v", "FLUSHDB ASYNC", ""},
+        {"RPUSH k a b", "FLUSHDB", ""},
+    };
+    for (unsigned i = 0; i < sizeof rows / sizeof *rows; i++) {
+        struct world *world = guest_world("save=\"\"");
+        says(world, 1, rows[i].first);
+        says(world, 1, rows[i].then);
+        run_more_ms(world, 3000);
+        assert_keys(world, rows[i].then, rows[i].left);
+        if (plain_metric(world, "app.acked_lost") != 0)
+            fail_msg("%s, %s: a loss", rows[i].first, rows[i].then);
+        plain_check(world);
+        plain_close(world);
+    }
+}
+
+static void a_flush_in_a_transaction_is_no_loss(void **unused)
+{
+    (void)unused;
+    struct world *world = guest_world("save=\"\" appendonly=yes appendfsync=always");
+    says(world, 1, "MSET a 1 b 2");
+    says(world, 1, "MULTI");
+    says(world, 1, "FLUSHALL");
+    says(world, 1, "SET c 3");
+    gets(world, 1, "EXEC", "*2\r\n+OK\r\n+OK\r\n");
+    run_more_ms(world, 100);
+    assert_keys(world, "after EXEC", "c+");
+    same(world, "app.acked_lost", 0);
+    power_off_and_on(world);
+    assert_keys(world, "after the power cut", "c+");
+    same(world, "cache.keys", 1);
+    plain_close(world);
+}
+
+/* Somebody else did it: the app still counts on its keys. */
+static void a_flush_by_a_person_is_a_loss(void **unused)
+{
+    (void)unused;
+    struct world *world = guest_world("save=\"\"");
+    says(world, 1, "MSET a 1 b 2");
+    answers(world, "FLUSHALL", "OK");
+    run_more_ms(world, 100);
+    assert_keys(world, "after FLUSHALL", "bx ax");
+    assert_int_equal(found(world, "a"), 'x');
+    same(world, "app.acked_lost", 2);
+    says(world, 1, "SET c 3 EX 1000");
+    answers(world, "EXPIRE c 1", "(integer) 1");
+    run_more_ms(world, 3000);
+    same(world, "app.acked_lost", 3);
+    plain_check(world);
+    plain_close(world);
+}
+
+/* The log and the replica get one FLUSHALL, however many keys there are. */
+static void a_flush_is_one_command_in_the_log(void **unused)
+{
+    (void)unused;
+    struct world *world = guest_world("save=\"\" appendonly=yes repl-diskless-sync-delay=0");
+    plain_say(world, "machine redis-2");
+    plain_say(world, "add store copy on redis-2 replicaof=cache");
+    says(world, 1, "MSET a 1 b 2 c 3");
+    run_more_ms(world, 3000);
+    same(world, "copy.keys", 3);
+    int64_t bytes = file_length(world, "appendonly.aof.1.incr.aof");
+    says(world, 1, "FLUSHALL");
+    run_more_ms(world, 2000);
+    same(world, "copy.keys", 0);
+    assert_int_equal(file_length(world, "appendonly.aof.1.incr.aof") - bytes, 18);
+    plain_check(world);
+    plain_close(world);
+}
+
+/* --- what comes back ---------------------------------------------------------------------------
+ */
+
+static void a_deleted_key_may_come_back(void **unused)
+{
+    (void)unused;
+    struct world *world = guest_world("save=\"\"");
+    says(world, 1, "MSET session:ann x session:bob y cart z");
+    says(world, 1, "SAVE");
+    says(world, 1, "DEL session:ann");
+    says(world, 1, "SET cart w");
+    assert_keys(world, "before", "cart~ session:bob+ session:ann.");
+    power_off_and_on(world);
+    assert_keys(world, "after", "cart< session:ann! session:bob+");
+    gets(world, 2, "GET session:ann", "$1\r\nx\r\n");
+    says(world, 2, "DEL session:ann");
+    says(world, 2, "SAVE");
+    assert_keys(world, "deleted again", "cart< session:bob+");
+    says(world, 2, "FLUSHALL"); /* without save rules it writes no snapshot */
+    power_off_and_on(world);
+    assert_keys(world, "after the flush", "cart! session:bob!");
+    plain_close(world);
+}
+
+/* A time to live that a power cut takes back, too. */
+static void an_expired_key_may_come_back(void **unused)
+{
+    (void)unused;
+    struct world *world = guest_world("save=\"\"");
+    says(world, 1, "SET token x EX 600");
+    says(world, 1, "SAVE");
+    says(world, 1, "EXPIRE token 1");
+    run_more_ms(world, 3000);
+    assert_keys(world, "expired", "");
+    power_off_and_on(world);
+    assert_keys(world, "after", "token!");
+    run_more_ms(world, 600000);
+    assert_keys(world, "when the old time is over", "");
+    plain_close(world);
+}
+
+/* The losses of faults since this time: "a x, b <". */
+static const char *losses_of(struct world *world, uint64_t since_ns)
+{
+    static char said[2000];
+    struct guest_key keys[KEYS];
+    struct text text = TEXT(said);
+    struct guest_key_counts counts =
+        guest_keys_since(world, component_find(world, "app"), since_ns, keys, KEYS);
+    text_clear(&text);
+    for (uint32_t i = 0; i < counts.lost + counts.back; i++) {
+        text_add(&text, i == 0 ? "" : ", ");
+        store_key_name(&text, world, keys[i].key);
+        text_add(&text, keys[i].state == GUEST_KEY_GONE  ? " x"
+                        : keys[i].state == GUEST_KEY_WAS ? " <"
+                                                         : " !");
+    }
+    return said;
+}
+
+static void a_loss_stays_when_the_app_writes_on(void **unused)
+{
+    (void)unused;
+    struct world *world = guest_world("save=\"\"");
+    says(world, 1, "MSET session x cart y");
+    says(world, 1, "SAVE");
+    says(world, 1, "DEL session");
+    says(world, 1, "SET cart z");
+    says(world, 1, "INCR orders");
+    says(world, 1, "INCR orders");
+    says(world, 1, "SET brief 1");
+    says(world, 1, "DEL brief");
+    power_off_and_on(world);
+    assert_string_equal(losses_of(world, 0), "orders x, cart <, session !");
+    says(world, 2, "INCR orders");
+    says(world, 2, "DEL session cart");
+    assert_string_equal(losses_of(world, 0), "orders x, cart <, session !");
+    says(world, 2, "FLUSHALL");
+    says(world, 2, "SAVE");
+    says(world, 2, "SET late 1");
+    uint64_t second_ns = world->now_ns;
+    assert_string_equal(losses_of(world, second_ns), "");
+    power_off_and_on(world);
+    assert_string_equal(losses_of(world, second_ns), "late x");
+    assert_string_equal(losses_of(world, 0), "late x, orders x, cart <, session !");
+    plain_close(world);
+}
+
+static void a_loss_by_a_failover_stays(void **unused)
+{
+    (void)unused;
+    struct world *world = guest_world("save=\"\" repl-diskless-sync-delay=0");
+    plain_say(world, "machine redis-2");
+    plain_say(world, "add store copy on redis-2 replicaof=cache");
+    says(world, 1, "SET copied 1");
+    run_more_ms(world, 3000);
+    plain_say(world, "cut redis-1 redis-2");
+    says(world, 1, "SET order ann");
+    plain_say(world, "power-cut redis-1");
+    run_more_ms(world, 1000);
+    guest_connects(world, 2, "copy");
+    says(world, 2, "REPLICAOF NO ONE");
+    says(world, 2, "SET other 1");
+    assert_string_equal(losses_of(world, 1), "order x");
+    says(world, 2, "SET order bob");
+    assert_string_equal(losses_of(world, 1), "order x");
+    plain_close(world);
+}
+
+/* --- connections --- */
+
+static enum guest_deaf deaf(struct world *world, uint32_t number)
+{
+    uint32_t to;
+    return guest_deaf(world, component_find(world, "app"), number, &to);
+}
+
+static void only_a_probe_tells_a_listener(void **unused)
+{
+    (void)unused;
+    struct world *world = guest_world("save=\"\"");
+    says(world, 1, "SUBSCRIBE a b");
+    sends(world, 2, "BLPOP jobs 0");
+    says(world, 3, "PSUBSCRIBE *");
+    says(world, 3, "PUNSUBSCRIBE");
+    run_more_ms(world, 500);
+    assert_int_equal(deaf(world, 1), DEAF_NOT);
+    power_off_and_on(world);
+    run_more_ms(world, 100000);
+    assert_int_equal(deaf(world, 1), DEAF_LISTENS);
+    assert_int_equal(deaf(world, 2), DEAF_WAITS);
+    assert_int_equal(deaf(world, 3), DEAF_IDLE);
+    assert_true(world_input(world, &(struct guest_input){.kind = GUEST_PROBES, .number = 1}));
+    run_more_ms(world, 10);
+    assert_true(guest_heard[1].closed);
+    assert_false(guest_heard[2].closed);
+    same(world, "app.broken", 1);
+    plain_close(world);
+}
+
+/* --- any run -----------------------------------------------------------------------------------
+ */
+
+#define NAMES 6u
+
+/* What the app believes; 0: there is no such key. */
+struct belief {
+    unsigned values[NAMES];
+};
+
+static void act(struct world *world, struct dice *dice, struct belief *belief, unsigned number)
+{
+    unsigned name = draw(dice, NAMES), other = draw(dice, NAMES);
+    char line[100];
+    switch (draw(dice, 12)) {
+    case 0:
+        snprintf(line, sizeof line, "DEL n%u", name);
+        belief->values[name] = 0;
+        break;
+    case 1:
+        snprintf(line, sizeof line, "SET n%u %u PX 5", name, number); /* over at once */
+        belief->values[name] = 0;
+        break;
+    case 2:
+        snprintf(line, sizeof line, "MSET n%u %u n%u %u", name, number, other, number);
+        belief->values[name] = belief->values[other] = number;
+        break;
+    case 3:
+        snprintf(line, sizeof line, draw(dice, 2) ? "FLUSHALL" : "FLUSHDB");
+        *belief = (struct belief){0};
+        break;
+    case 4:
+        snprintf(line, sizeof line, "BGSAVE");
+        break;
+    default:
+        snprintf(line, sizeof line, "SET n%u %u", name, number);
+        belief->values[name] = number;
+        break;
+    }
+    says(world, 1, line);
+    run_more_ms(world, 10);
+}
+
+/* The list is right about each key: as the app believes, gone, older, or back. */
+static void assert_list_is_true(struct world *world, const struct belief *belief, uint64_t seed,
+                                char fates[NAMES])
+{
+    const char *list = keys_of(world);
+    for (unsigned name = 0; name < NAMES; name++) {
+        char line[20], believed[20];
+        snprintf(line, sizeof line, "GET n%u", name);
+        snprintf(believed, sizeof believed, "\"%u\"", belief->values[name]);
+        const char *is = ask(world, line), *at = strstr(list, line + 4);
+        bool there = strcmp(is, "(nil)") != 0, wanted = belief->values[name] != 0;
+        char sign = (char)(at == NULL ? ' ' : at[2]);
+        const char *signs = !wanted                     ? there ? "!" : " ."
+                            : !there                    ? "x"
+                            : strcmp(is, believed) == 0 ? "+?~"
+                                                        : "<";
+        fates[name] = signs[0];
+        if (strchr(signs, sign) == NULL || found(world, line + 4) != signs[0])
+            fail_msg("seed %llu: n%u is %s, the app has %s, the list says `%s`, and `%c`",
+                     (unsigned long long)seed, name, is, wanted ? believed : "none", list,
+                     found(world, line + 4));
+    }
+}
+
+static void the_list_is_right_after_any_fault(void **unused)
+{
+    (void)unused;
+    static const char *const settings[] = {"save=\"\"", "save=\"1 1\"", "save=\"\" appendonly=yes",
+                                           "appendonly=yes appendfsync=always"};
+    for (uint64_t seed = 1; seed <= 12; seed++) {
+        struct dice dice = {seed};
+        struct belief belief = {0};
+        char fates[NAMES], losses[200];
+        struct world *world = guest_world(settings[seed % 4]);
+        for (unsigned round = 0; round < 6; round++) {
+            uint64_t round_ns = world->now_ns;
+            for (unsigned i = 0; i < 12; i++)
+                act(world, &dice, &belief, 1 + round * 100 + i);
+            if (draw(&dice, 3) == 0) {
+                plain_say(world, "restart cache after 100ms");
+                run_more_ms(world, 2000);
+            } else {
+                power_off_and_on(world);
+            }
+            assert_list_is_true(world, &belief, seed, fates);
+            snprintf(losses, sizeof losses, "%s", losses_of(world, round_ns));
+            says(world, 1, "PING");                         /* the old connection is reset */
+            for (unsigned name = 0; name < NAMES; name++) { /* all anew */
+                char line[20];
+                belief.values[name] = 50 + round * 100 + name;
+                snprintf(line, sizeof line, "SET n%u %u", name, belief.values[name]);
+                says(world, 1, line);
+                line[6] = '\0'; /* what it does now changes nothing of what it found */
+                assert_int_equal(found(world, line + 4), fates[name]);
+                const char *told = strstr(losses, line + 4);
+                assert_int_equal(told == NULL ? ' ' : told[3],
+                                 fates[name] == '+' ? ' ' : fates[name]);
+            }
+            assert_string_equal(losses_of(world, round_ns), losses);
+        }
+        plain_check(world);
+        plain_close(world);
+    }
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(what_an_app_removes_is_not_lost),
+        cmocka_unit_test(a_flush_in_a_transaction_is_no_loss),
+        cmocka_unit_test(a_flush_by_a_person_is_a_loss),
+        cmocka_unit_test(a_flush_is_one_command_in_the_log),
+        cmocka_unit_test(a_deleted_key_may_come_back),
+        cmocka_unit_test(an_expired_key_may_come_back),
+        cmocka_unit_test(a_loss_stays_when_the_app_writes_on),
+        cmocka_unit_test(a_loss_by_a_failover_stays),
+        cmocka_unit_test(only_a_probe_tells_a_listener),
+        cmocka_unit_test(the_list_is_right_after_any_fault),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,282 @@
+/*
+ * Properties over random worlds of a log: producers, groups of readers, and faults of all of them,
+ * drawn.
+ *
+ * When all faults are over, all copies of a partition are the same, each acked record was done or
+ * is lost, and each loss has a cause that happened.  With acks=all, two copies in sync and no power
+ * cut nothing is lost, written twice, or done out of order.
+ *
+ * test_kafka_random [COUNT [FIRST [WRITE]]]: so many seeds, from the first on; of one seed what is
+ * done is told, and the life of one record.
+ */
+#define SEEDS 1
+#include "tests/unit/fixtures/random_faults.h"
+
+#include "sim/ledger/ledger.h"
+#include "sim/kafka/broker.h"
+
+#define MANY   12 /* so many meet every kind of fault */
+#define FAULTS 12
+
+static uint64_t watched;
+static bool safe; /* two copies in sync, and only kills, pauses and cuts */
+
+static void build(struct world *world, uint64_t seed)
+{
+    static const char *const disks[] = {"ssd", "hdd", "nvme"}, *const commits[] = {"after", "auto"};
+    static const char *const acks[] = {"all", "1", "0"}, *const times[] = {"31s", "45s"};
+    draws = seed;
+    safe = seed % 2 != 0;
+    say(world, "seed %u", (unsigned)seed);
+    for (unsigned i = 0; i < 2; i++) {
+        say(world, "machine app-%u", i);
+        say(world, "machine work-%u", i);
+    }
+    for (unsigned i = 1; i <= 3; i++)
+        say(world, "machine kafka-%u disk=%s dirty_expire=2s dirty_writeback=1s", i, ONE_OF(disks));
+    say(world,
+        "add kafka k1 on kafka-1 partitions=%u replication.factor=%u min.insync.replicas=%u "
+        "startup=1s broker.session.timeout=3s replica.lag.time.max=4s",
+        1 + (unsigned)draw(7), safe ? 3 : 1 + (unsigned)draw(3), safe ? 2 : 1 + (unsigned)draw(2));
+    for (unsigned i = 2; i <= 3; i++)
+        say(world, "add kafka k%u on kafka-%u join=k1 startup=1s broker.session.timeout=3s", i, i);
+    for (unsigned i = 0; i < 2; i++)
+        say(world,
+            "add client c%u on app-%u to=%s op=produce rate=%u/s acks=%s idempotence=%s "
+            "linger=%ums timeout=%s "
+            "keys=%s",
+            i, i, i == 0 ? "k3,k1,k2" : "k1,k2,k3", 20 + (unsigned)draw(600),
+            safe ? "all" : ONE_OF(acks), safe || draw(2) ? "yes" : "no", (unsigned)draw(3) * 5,
+            ONE_OF(times), draw(2) ? "unique" : "20");
+    for (unsigned i = 0; i < 2; i++)
+        say(world,
+            "add worker w%u on work-%u from=k1,k2,k3 group=%s work=%ums commit=%s "
+            "session-timeout=6s auto-offset-reset=earliest",
+            i, i, seed % 3 == 0 && i == 0 ? "other" : "mail", 1 + (unsigned)draw(2),
+            ONE_OF(commits));
+}
+
+/* Some do not fit the moment. */
+static void break_something(struct world *world)
+{
+    static const char *const lines[] = {"kill k1",
+                                        "kill k2",
+                                        "kill k3",
+                                        "start k1",
+                                        "start k2",
+                                        "start k3",
+                                        "stop k1",
+                                        "stop k2",
+                                        "stop k3",
+                                        "pause k1 for 2s",
+                                        "pause k2 for 7s",
+                                        "pause k3 for 5s",
+                                        "restart k1",
+                                        "isolate kafka-1",
+                                        "isolate kafka-2",
+                                        "isolate kafka-3",
+                                        "cut kafka-1 kafka-2",
+                                        "cut kafka-2 kafka-3",
+                                        "cut app-0 kafka-1",
+                                        "heal all",
+                                        "heal all",
+                                        "kill w0",
+                                        "start w0",
+                                        "stop w1",
+                                        "start w1",
+                                        "pause w0 for 9s",
+                                        "kill c1",
+                                        "start c1",
+                                        "pause c0 for 1s",
+                                        "isolate work-0",
+                                        "set k1 partitions=9"};
+    static const char *const power[] = {
+        "power-cut kafka-1", "power-cut kafka-2", "power-cut kafka-3",
+        "power-on kafka-1",  "power-on kafka-2",  "power-on kafka-3",
+        "power-cut work-1",  "power-on work-1",   "destroy kafka-2",
+        "fill-disk kafka-3", "free-disk kafka-3", "set k2 unclean.leader.election.enable=yes",
+        "set c0 acks=1",     "set c0 acks=all",   "set k3 min.insync.replicas=1"};
+    const char *line = !safe && draw(2) ? ONE_OF(power) : ONE_OF(lines);
+    if (safe && strstr(line, "partitions"))
+        return; /* keys would move */
+    const struct error_code *error = plain_try(world, line).id;
+    if (seed_count == 1 && error == ERROR_NONE)
+        print_message("at %.3f s %s\n", (double)world->now_ns / 1e9, line);
+}
+
+static void tell(void *user, struct world *world, const struct record *record)
+{
+    char words[200];
+    struct text text = TEXT(words);
+    (void)user;
+    if (record->a != watched || record->what < TRACE_WRITE_SENT)
+        return;
+    text_clear(&text);
+    trace_add(&text, world, record);
+    print_message("%s\n", words);
+}
+
+/* All faults are over; then no more is produced, and what waits is done. */
+static void mend(struct world *world)
+{
+    static const char *const parts[] = {"k1", "k2", "k3", "w0", "w1", "c0", "c1"};
+    static const char *const machines[] = {"kafka-1", "kafka-2", "kafka-3", "work-0", "work-1"};
+    char line[64];
+    plain_try(world, "heal all");
+    plain_try(world, "free-disk kafka-3");
+    for (unsigned i = 0; i < sizeof machines / sizeof machines[0]; i++) {
+        snprintf(line, sizeof line, "power-on %s", machines[i]);
+        plain_try(world, line);
+    }
+    for (unsigned i = 0; i < sizeof parts / sizeof parts[0]; i++) {
+        snprintf(line, sizeof line, "resume %s", parts[i]);
+        plain_try(world, line);
+    }
+    plain_run(world, world->now_ns + 31 * SECOND_NS); /* what was told to end needs a while */
+    for (unsigned i = 0; i < sizeof parts / sizeof parts[0]; i++) {
+        snprintf(line, sizeof line, "start %s", parts[i]);
+        plain_try(world, line);
+    }
+    if (!safe) /* what is destroyed never returns */
+        plain_try(world, "set k1 unclean.leader.election.enable=yes");
+    plain_run(world, world->now_ns + 20 * SECOND_NS);
+    plain_say(world, "set c0 rate=0/s");
+    plain_say(world, "set c1 rate=0/s");
+    plain_say(world, "set w0 work=0s");
+    plain_say(world, "set w1 work=0s");
+    plain_run(world, world->now_ns + 310 * SECOND_NS); /* then each reader knows all partitions */
+}
+
+/* Each broker that has a partition has the same records. */
+static void copies_agree(struct world *world, uint64_t seed)
+{
+    uint32_t k1 = component_find(world, "k1");
+    for (uint32_t place = 0; place < log_of(world, k1)->replicas.count; place++) {
+        uint32_t leader = log_leader_of(world, k1, place);
+        if (leader == 0)
+            fail_msg("seed %u: nobody leads partition %u", (unsigned)seed, place);
+        const struct replica *r = replica_at(world, log_of(world, leader), place);
+        for (uint32_t i = 0; (i = log_next(world, k1, i)) != 0;) {
+            const struct replica *other = replica_at(world, log_of(world, i), place);
+            if (other->role != REPLICA_FOLLOWS)
+                continue;
+            if (other->leader != leader || replica_end(other) != replica_end(r))
+                fail_msg("seed %u: partition %u ends at %u on %s, at %u on its leader",
+                         (unsigned)seed, place, (unsigned)replica_end(other),
+                         component_at(world, i)->name, (unsigned)replica_end(r));
+            for (uint64_t at = r->start; at < replica_end(r); at++)
+                assert_int_equal(replica_record(world, other, at), replica_record(world, r, at));
+        }
+    }
+}
+
+/* What the ledger counts as copies are the records of the logs; the rest lies in sockets. */
+static void copies_count(struct world *world, uint64_t seed)
+{
+    uint32_t(*counted)[2] = calloc(world->writes + 1, sizeof *counted), away;
+    assert_non_null(counted);
+    for (uint32_t i = 0; (i = component_next(world, i, KIND_KAFKA)) != 0;)
+        for (uint32_t place = 1; place < log_of(world, i)->replicas.count; place++) {
+            const struct replica *r = replica_at(world, log_of(world, i), place);
+            for (uint64_t at = r->start; at < replica_end(r); at++) {
+                uint32_t write = log_record(world, replica_record(world, r, at))->write;
+                counted[write][0]++;
+                counted[write][1] += r->role != REPLICA_LEADS;
+            }
+        }
+    for (uint64_t write = 1; write <= world->writes; write++) {
+        uint32_t copies = track_copies(world, write, &away);
+        if (copies < counted[write][0] || copies > counted[write][0] + 1 ||
+            away != counted[write][1])
+            fail_msg("seed %u: #%u is in %u logs, %u of them away; the ledger says %u and %u",
+                     (unsigned)seed, (unsigned)write, counted[write][0], counted[write][1], copies,
+                     away);
+    }
+    free(counted);
+}
+
+static void account(struct world *world, uint64_t seed, int64_t sums[4])
+{
+    uint64_t acked = 0, done = 0, lost = 0;
+    same(world, "w0.lag", 0);
+    same(world, "w1.lag", 0);
+    for (uint64_t write = 1; write <= world->writes; write++) {
+        struct ledger_life life;
+        assert_true(ledger_of(world, write, &life));
+        if (life.outcome != LEDGER_ACKED)
+            continue;
+        acked++;
+        done += life.state == WRITE_DONE;
+        lost += life.state == WRITE_GONE;
+        if (safe && life.state == WRITE_GONE)
+            fail_msg("seed %u: #%u was acked by all, and is lost by cause %u", (unsigned)seed,
+                     (unsigned)write, life.cause);
+        /* A position beyond the end of a log that was cut may pass over what came then. */
+        if (life.state != WRITE_DONE && (safe || life.state != WRITE_GONE) &&
+            (safe || life.state != WRITE_THERE))
+            fail_msg("seed %u: #%u was acked, and is in state %u", (unsigned)seed, (unsigned)write,
+                     life.state);
+    }
+    assert_int_equal(acked, plain_metric(world, "c0.acked") + plain_metric(world, "c1.acked"));
+    assert_int_equal(lost,
+                     plain_metric(world, "c0.acked_lost") + plain_metric(world, "c1.acked_lost"));
+    same(world, "c0.unreachable", 0);
+    same(world, "c1.unreachable", 0);
+    same(world, "c0.in_flight", 0);
+    if (safe) {
+        same(world, "c0.duplicated", 0);
+        same(world, "c1.duplicated", 0);
+        same(world, "c0.out_of_order", 0);
+        same(world, "c1.out_of_order", 0);
+    }
+    sums[0] += (int64_t)acked;
+    sums[1] += (int64_t)done;
+    sums[2] += (int64_t)lost;
+    sums[3] += plain_metric(world, "c0.done_twice") + plain_metric(world, "c1.done_twice");
+}
+
+static void no_record_is_unaccounted_for(void **unused)
+{
+    (void)unused;
+    int64_t sums[4] = {0};
+    for (uint64_t seed = first_seed; seed < first_seed + seed_count; seed++) {
+        struct world *world = plain_open(), *copy = plain_open();
+        if (watched != 0)
+            trace_listen(world, tell, NULL);
+        build(world, seed);
+        for (unsigned i = 0; i < FAULTS; i++) {
+            /* sometimes so long that records are given up */
+            plain_run(world, world->now_ns + draw(draw(6) == 0 ? 60000 : 4000) * MS_NS);
+            plain_check(world);
+            break_something(world);
+            plain_check(world);
+            copies_count(world, seed);
+        }
+        world_copy(copy, world);
+        mend(world);
+        mend(copy);
+        plain_check(world);
+        if (trace_digest(world) != trace_digest(copy))
+            fail_msg("seed %u: a copy goes another way", (unsigned)seed);
+        copies_count(world, seed);
+        copies_agree(world, seed);
+        account(world, seed, sums);
+        plain_close(world);
+        plain_close(copy);
+    }
+    print_message("acked %lld done %lld lost %lld done twice %lld\n", (long long)sums[0],
+                  (long long)sums[1], (long long)sums[2], (long long)sums[3]);
+    if (seed_count >= MANY)
+        assert_true(sums[1] > 4000 && sums[2] > 20 && sums[3] > 20);
+}
+
+int main(int argc, char **argv)
+{
+    seeds_read(argc, argv);
+    if (argc > 3)
+        watched = strtoull(argv[3], NULL, 10);
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(no_record_is_unaccounted_for),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

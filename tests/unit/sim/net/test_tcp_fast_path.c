@@ -1,0 +1,329 @@
+/*
+ * TCP's short path leaves the world as the long path does: two worlds get the same random traffic
+ * and faults, and their bytes are compared after each step.  One has a listener on its wire, which
+ * keeps it on the long path.  In the same way: timers that are only reserved change no segment.
+ *
+ * test_tcp_fast_path [SEEDS] runs that many seeds.
+ */
+#include "tests/unit/fixtures/net_fixture.h"
+
+#include "sim/net/tcp/tcp_rules.h"
+#include "sim/net/wire.h"
+
+#define MACHINES 3
+#define SESSIONS 6 /* each has its own client; those on the server's machine use the loopback */
+#define STEPS    1500
+
+static uint64_t seeds = 20;
+
+/* How often a path took the work or was asked. */
+struct taken {
+    uint64_t inputs, short_inputs, outputs, short_outputs, again;
+};
+
+struct twin {
+    struct world *world;
+    struct outside outside;
+    struct stream dice;
+    uint32_t connections[SESSIONS]; /* 0: its client holds none */
+    struct taken *taken;
+    bool queues_timers; /* each enters the queue at once */
+    bool in_ticks;      /* steps begin at whole ticks, so that many events have equal times */
+    uint64_t timers;    /* that fired */
+    uint64_t segments;  /* a hash of those that came, with their times, in order */
+};
+
+static struct twin *twin; /* the one that runs now */
+static uint32_t machines[MACHINES], clients[SESSIONS], server;
+
+static uint32_t below(uint64_t limit)
+{
+    return (uint32_t)stream_below(&twin->dice, limit);
+}
+
+/* Mostly one segment; sometimes whole segments exactly, a few, or more than the windows hold. */
+static void send_one(uint32_t connection, uint32_t id)
+{
+    static const uint32_t most[] = {100, 100, 100, 100, 1500, 1500, 6000, 6000, 20000, 200000};
+    struct world *world = twin->world;
+    struct message message = {.bytes = 1 + below(most[below(sizeof most / sizeof most[0])])};
+    if (below(10) == 0)
+        message.bytes = (1 + below(3)) * TCP_MSS_BYTES;
+    if (below(5) == 0)
+        payload_write(world, &message, 24);
+    if (!tcp_send_more(world, connection, id, &message))
+        return;
+    twin->taken->outputs++;
+    struct tcp_site site = tcp_site(world, connection, id == server);
+    if (tcp_short_output(world, &site))
+        twin->taken->short_outputs++;
+    else
+        tcp_output(world, connection, id == server);
+}
+
+static void let_go(uint32_t id)
+{
+    for (unsigned i = 0; i < SESSIONS; i++)
+        if (clients[i] == id)
+            twin->connections[i] = 0;
+}
+
+/* The server mostly answers; now and then an owner leaves a message unread, or resets. */
+static void read_some(struct world *world, uint32_t id, uint32_t connection)
+{
+    struct message message;
+    while (below(20) != 0 && tcp_receive(world, connection, id, &message))
+        if (below(10) < (id == server ? 7u : 1u))
+            send_one(connection, id);
+    if (below(500) == 0) {
+        tcp_abort(world, connection, id);
+        let_go(id);
+    }
+}
+
+static void hears(struct world *world, uint32_t id, uint32_t connection, enum socket_event what)
+{
+    if (what == SOCKET_ACCEPTABLE)
+        while ((connection = tcp_accept(world, id)) != 0)
+            tcp_set_option(world, connection, id, TCP_OPTION_NODELAY, below(2));
+    if (what == SOCKET_READABLE)
+        read_some(world, id, connection);
+    if (what == SOCKET_CLOSED)
+        tcp_close(world, connection, id);
+    if (what == SOCKET_CLOSED || what == SOCKET_FAILED || what == SOCKET_RESET)
+        let_go(id);
+}
+
+static void step_client(void)
+{
+    struct world *world = twin->world;
+    unsigned i = below(SESSIONS), what = below(200);
+    uint32_t connection = twin->connections[i];
+    if (connection == 0) {
+        struct tcp_options options = {.keepidle_ns = SECOND_NS, .nodelay = below(2) == 0};
+        options.keepalive = below(2) == 0;
+        twin->connections[i] = tcp_connect(world, clients[i], server, &options);
+    } else if (what == 0) {
+        tcp_close(world, connection, clients[i]);
+        let_go(clients[i]);
+    } else if (what == 1) {
+        tcp_shutdown(world, connection, clients[i]);
+    } else if (what < 20) {
+        tcp_set_reading(world, connection, clients[i], what > 4);
+    } else {
+        for (unsigned count = 1 + below(3); count > 0; count--)
+            send_one(connection, clients[i]);
+    }
+}
+
+/* Off for so long that packets may come meanwhile. */
+static void run(uint64_t for_ns);
+static void power_cut(uint32_t machine)
+{
+    struct world *world = twin->world;
+    tcp_machine_lost(world, machine);
+    for (unsigned i = 0; i < SESSIONS; i++)
+        if (component_at(world, clients[i])->machine == machine)
+            twin->connections[i] = 0;
+    component_at(world, machine)->up = 0;
+    run(below(50 * MS_NS));
+    component_at(world, machine)->up = 1;
+    if (component_at(world, server)->machine == machine)
+        tcp_listen(world, server, 511);
+}
+
+static void step_machine(uint32_t machine)
+{
+    struct world *world = twin->world;
+    unsigned what = below(12);
+    if (what == 0) {
+        power_cut(machine);
+    } else if (what == 1) {
+        tcp_process_paused(world, server);
+        run(below(300 * MS_NS));
+        tcp_process_resumed(world, server);
+    } else if (what == 2 && machine == machines[0]) {
+        parameter_put(world, machine, MACHINE_BANDWIDTH, 5000000 + below(100000000));
+        card_changed(world, machine);
+    } else {
+        parameter_put(world, machine, MACHINE_TCP_RMEM, 4096 + below(1000000));
+        parameter_put(world, machine, MACHINE_TCP_WMEM, 4096 + below(1000000));
+    }
+}
+
+static void step_link(uint32_t from, uint32_t to)
+{
+    struct world *world = twin->world;
+    unsigned what = below(20);
+    if (what == 0) {
+        link_set_cut(world, from, to, true);
+        run(below(500 * MS_NS));
+        link_heal_all(world);
+    } else if (what == 1 && below(4) == 0) {
+        tcp_path_forgets(world, from, to);
+    } else if (what < 8) {
+        link_set(world, from, to, LINK_LOSS, what < 4 ? below(10 * PERCENT_ONE) : 0, true);
+    } else if (what < 10) {
+        link_set(world, from, to, LINK_JITTER, below(10 * MS_NS), false);
+    } else if (what < 13) {
+        link_set(world, from, to, LINK_LATENCY, below(60 * MS_NS), false);
+    } else if (what < 15) {
+        link_set(world, from, to, LINK_BANDWIDTH, 2000000 + below(100000000), false);
+        link_set(world, from, to, LINK_QUEUE, 5 + below(100), false);
+    } else {
+        link_drop_next(world, from, to, below(PACKET_OTHER + 1), 1 + below(3));
+    }
+}
+
+static uint64_t next_event_ns(struct world *world)
+{
+    for (uint32_t i = 1; twin->queues_timers && i < world->region.slabs[SLAB_CONNECTION].used; i++)
+        for (unsigned e = 0; e < 2; e++)
+            if (event_is_reserved(tcp_at(world, i)->ends[e].timer))
+                tcp_timer_queue(world, i, e);
+    return queue_next(&world->region, &world->queue);
+}
+
+static void note_event(const struct event *event)
+{
+    struct segment s;
+    memcpy(&s, &event->payload, sizeof s);
+    const uint64_t words[] = {event->time_ns, s.connection, s.seq, s.ack, s.flags, s.window, s.to};
+    if (event_what(event) == TCP_EVENT_TIMER)
+        twin->timers++;
+    else
+        for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
+            twin->segments = (twin->segments ^ words[i]) * 0x100000001b3;
+}
+
+static void run(uint64_t for_ns)
+{
+    struct world *world = twin->world;
+    uint64_t until_ns = world->now_ns + for_ns;
+    struct event event;
+    if (twin->in_ticks)
+        until_ns -= until_ns % TCP_TICK_NS;
+    while (next_event_ns(world) <= until_ns) {
+        assert_true(queue_pop(&world->region, &world->queue, &event));
+        world->now_ns = event.time_ns;
+        note_event(&event);
+        bool segment = event_what(&event) == TCP_EVENT_SEGMENT;
+        twin->taken->inputs += segment;
+        if (segment && tcp_short_input(world, &event))
+            twin->taken->short_inputs++;
+        else
+            catalog[event.kind >> 8]->event(world, event.who, &event);
+        payloads_settle(world);
+    }
+    payloads_settle(world);
+    world->now_ns = until_ns;
+}
+
+static void step(void)
+{
+    unsigned what = below(100), from = below(MACHINES - 1);
+    if (what < 94)
+        step_client();
+    else if (what < 96)
+        step_machine(machines[below(MACHINES)]);
+    else if (what < 98)
+        step_link(machines[from], machines[MACHINES - 1]);
+    else
+        step_link(machines[MACHINES - 1], machines[from]);
+    run(stream_exponential(&twin->dice, below(10) == 0 ? 300 * MS_NS : 5 * MS_NS));
+}
+
+static void twin_open(struct twin *one, uint64_t seed, struct taken *taken)
+{
+    struct world *world = net_open(seed);
+    *one = (struct twin){.world = world, .dice = stream_of(seed, "test", "dice"), .taken = taken};
+    world->outside = &one->outside;
+    for (unsigned i = 0; i < MACHINES; i++)
+        machines[i] = net_machine(world, (const char *[]){"a", "b", "c"}[i]);
+    for (unsigned i = 0; i < SESSIONS; i++)
+        clients[i] = net_peer(world, (char[]){(char)('p' + i), 0}, machines[i % MACHINES]);
+    server = net_peer(world, "server", machines[MACHINES - 1]);
+    for (unsigned i = 0; i < COMPONENTS; i++)
+        peers[i].hears = hears;
+    tcp_listen(world, server, 511);
+}
+
+/* All that a copy of the world would copy: connections, events, counters and the digest. */
+static bool same_bytes(struct world *a, struct world *b)
+{
+    struct outside *kept = b->outside;
+    bool same = true;
+    b->outside = a->outside;
+    for (int i = 0; i < REGION_SPANS && same; i++) {
+        struct region_span span = region_span(&a->region, i);
+        same = memcmp((char *)a + span.offset, (char *)b + span.offset, span.bytes) == 0;
+    }
+    b->outside = kept;
+    return same;
+}
+
+static void count_again(void *user, struct world *world, const struct wire_segment *segment)
+{
+    (void)world;
+    ((struct taken *)user)->again += segment->again;
+}
+
+static void test_both_paths_leave_the_same_world(void **state)
+{
+    (void)state;
+    static struct twin twins[2];
+    static struct taken quick, slow;
+    for (uint64_t seed = 1; seed <= seeds; seed++) {
+        twin_open(&twins[0], seed, &quick);
+        twin_open(&twins[1], seed, &slow);
+        wire_listen(twins[1].world, count_again, &slow);
+        for (unsigned i = 0; i < STEPS; i++) {
+            for (twin = twins; twin < twins + 2; twin++)
+                step();
+            if (!same_bytes(twins[0].world, twins[1].world))
+                fail_msg("seed %u: the worlds differ after step %u", (unsigned)seed, i);
+        }
+        assert_int_equal(twins[0].world->region.full, 0);
+        free(twins[0].world);
+        free(twins[1].world);
+    }
+    /* Both paths had much to do, and losses were mended between the times of rest. */
+    assert_in_range(quick.short_inputs, quick.inputs / 4, quick.inputs * 9 / 10);
+    assert_in_range(quick.short_outputs, quick.outputs / 4, quick.outputs * 9 / 10);
+    assert_int_equal(slow.short_inputs + slow.short_outputs, 0);
+    assert_true(slow.again > 100 * seeds);
+}
+
+static void test_reserved_timers_change_no_segment(void **state)
+{
+    (void)state;
+    static struct twin twins[2];
+    static struct taken taken;
+    uint64_t saved = 0;
+    for (uint64_t seed = 1; seed <= seeds; seed++) {
+        twin_open(&twins[0], seed, &taken);
+        twin_open(&twins[1], seed, &taken);
+        twins[0].in_ticks = twins[1].in_ticks = seed % 2 == 0;
+        twins[1].queues_timers = true;
+        for (unsigned i = 0; i < STEPS; i++) {
+            for (twin = twins; twin < twins + 2; twin++)
+                step();
+            if (twins[0].segments != twins[1].segments ||
+                twins[0].world->digest != twins[1].world->digest)
+                fail_msg("seed %u: the segments differ after step %u", (unsigned)seed, i);
+        }
+        saved += twins[1].timers - twins[0].timers;
+        free(twins[0].world);
+        free(twins[1].world);
+    }
+    assert_in_range(saved, 10 * seeds, STEPS * seeds);
+}
+
+int main(int argc, char **argv)
+{
+    if (argc > 1)
+        seeds = strtoull(argv[1], NULL, 10);
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_both_paths_leave_the_same_world),
+                                       cmocka_unit_test(test_reserved_timers_change_no_segment)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,237 @@
+/* Answers of `tell`, word for word: tests/redis_replies holds what redis-server 7.0.15 and its
+ * Sentinel said to the same commands in the same order (tests/redis_replies/compare-with-redis asks
+ * them again). */
+#include "tests/unit/fixtures/store_fixture.h"
+
+#include "sim/redis/commands/query.h"
+
+static void tell(struct world *world, const char *part, const char *words, struct text *answer)
+{
+    char line[COMMAND_BYTES];
+    struct command command;
+    struct error error;
+    snprintf(line, sizeof line, "tell %s %s", part, words);
+    plain_command(&command, line);
+    if (!world_command(world, &command, answer, &error))
+        fail_msg("`%s` is an error of the lab", line);
+}
+
+/* Each "> COMMAND" and the lines behind it. */
+static void answers_as_in(const char *name, struct world *world, const char *part)
+{
+    static char expected[1 << 16], said[1 << 16];
+    char path[512], line[1000];
+    struct text text = TEXT(said);
+    unsigned asked = 0;
+    snprintf(path, sizeof path, "%s/tests/redis_replies/%s", OUTAGE_SOURCE_DIR, name);
+    FILE *file = fopen(path, "r");
+    assert_non_null(file);
+    expected[0] = '\0';
+    text_clear(&text);
+    while (fgets(line, sizeof line, file) != NULL) {
+        if (strncmp(line, "> ", 2) != 0) {
+            strncat(expected, line, sizeof expected - strlen(expected) - 1);
+            continue;
+        }
+        line[strcspn(line, "\n")] = '\0';
+        assert_string_equal(said, expected);
+        text_clear(&text);
+        snprintf(expected, sizeof expected, "%s\n", line);
+        text_add(&text, expected);
+        tell(world, part, line + 2, &text);
+        asked++;
+    }
+    assert_string_equal(said, expected);
+    assert_true(asked > 20);
+    fclose(file);
+    plain_check(world);
+    plain_close(world);
+}
+
+static struct world *guarded_world(void)
+{
+    struct world *world =
+        store_world("save= enable-debug-command=no config-file=/etc/redis/redis.conf");
+    run_more_ms(world, 1000); /* a time of 1 ms is past */
+    return world;
+}
+
+static void pubsub_answers_as_redis_does(void **unused)
+{
+    (void)unused;
+    answers_as_in("pubsub.txt", guarded_world(), "cache");
+}
+
+static void transactions_answer_as_in_redis(void **unused)
+{
+    (void)unused;
+    answers_as_in("transactions.txt", guarded_world(), "cache");
+}
+
+static void settings_are_taken_and_refused_as_by_redis(void **unused)
+{
+    (void)unused;
+    answers_as_in("config.txt", guarded_world(), "cache");
+}
+
+static void keys_and_their_times_answer_as_in_redis(void **unused)
+{
+    (void)unused;
+    answers_as_in("keys.txt", guarded_world(), "cache");
+}
+
+static void clients_are_looked_after_as_in_redis(void **unused)
+{
+    (void)unused;
+    answers_as_in("clients.txt", guarded_world(), "cache");
+}
+
+static void a_connection_is_looked_after_as_in_redis(void **unused)
+{
+    (void)unused;
+    answers_as_in("connection.txt", guarded_world(), "cache");
+}
+
+static void lists_answer_as_in_redis(void **unused)
+{
+    (void)unused;
+    answers_as_in("lists.txt", guarded_world(), "cache");
+    answers_as_in("list-edits.txt", guarded_world(), "cache");
+}
+
+static void hashes_answer_as_in_redis(void **unused)
+{
+    (void)unused;
+    answers_as_in("hashes.txt", guarded_world(), "cache");
+}
+
+static void sets_answer_as_in_redis(void **unused)
+{
+    (void)unused;
+    answers_as_in("sets.txt", guarded_world(), "cache");
+}
+
+static void sorted_sets_answer_as_in_redis(void **unused)
+{
+    (void)unused;
+    answers_as_in("zsets.txt", guarded_world(), "cache");
+}
+
+static void strings_and_numbers_answer_as_in_redis(void **unused)
+{
+    (void)unused;
+    answers_as_in("strings.txt", guarded_world(), "cache");
+}
+
+static void keys_get_other_names_and_are_found_as_in_redis(void **unused)
+{
+    (void)unused;
+    answers_as_in("names.txt", guarded_world(), "cache");
+}
+
+static void elements_are_sorted_as_in_redis(void **unused)
+{
+    (void)unused;
+    answers_as_in("sort.txt", guarded_world(), "cache");
+}
+
+static void what_was_slow_is_asked_as_in_redis(void **unused)
+{
+    (void)unused;
+    answers_as_in("slow.txt", guarded_world(), "cache");
+}
+
+static void the_server_answers_as_redis(void **unused)
+{
+    (void)unused;
+    answers_as_in("server.txt", guarded_world(), "cache");
+}
+
+static void a_sentinel_answers_as_the_real_one(void **unused)
+{
+    (void)unused;
+    struct world *world = guarded_world();
+    plain_say(world, "add sentinel s1 on app-1 watch=cache");
+    run_more_ms(world, 1000);
+    answers_as_in("sentinel.txt", world, "s1");
+}
+
+static void a_sentinel_watches_another_master_as_the_real_one(void **unused)
+{
+    (void)unused;
+    struct world *world = guarded_world();
+    plain_say(world, "add sentinel s1 on app-1 watch=cache quorum=1");
+    run_more_ms(world, 1000);
+    answers_as_in("monitor.txt", world, "s1");
+}
+
+/* What Redis has and the lab has not is neither done nor denied. */
+static void what_is_not_simulated_is_said(void **unused)
+{
+    (void)unused;
+    static const char *const asked[] = {"MODULE LIST", "CONFIG SET hz 100", "CONFIG GET tls-port",
+                                        "CONFIG SET tls-port 1"};
+    struct world *world = guarded_world();
+    for (unsigned i = 0; i < sizeof asked / sizeof asked[0]; i++) {
+        const char *said = ask(world, asked[i]);
+        assert_non_null(strstr(said, "but is not simulated"));
+        assert_non_null(strstr(said, "시뮬레이터는 지원하지 않습니다"));
+    }
+    answers(world, "CONFIG GET maxmemory-policy", "1) \"maxmemory-policy\"\n2) \"noeviction\"");
+    plain_close(world);
+}
+
+static void a_time_may_lie_behind_the_end_of_the_world(void **unused)
+{
+    (void)unused;
+    struct world *world = guarded_world();
+    answers(world, "SET a 1 PXAT 99999999999999", "OK");
+    answers(world, "PEXPIRETIME a", "(integer) 99999999999999");
+    answers(world, "SET a 2 KEEPTTL", "OK");
+    answers(world, "PEXPIRETIME a", "(integer) 99999999999999");
+    answers(world, "SAVE", "OK");
+    run_more_ms(world, 1000);
+    plain_say(world, "kill cache");
+    back_again(world);
+    answers(world, "GET a", "\"2\"");
+    answers(world, "PEXPIRETIME a", "(integer) 99999999999999");
+    answers(world, "DEL a a", "(integer) 1");
+    answers(world, "SET b 1", "OK");
+    plain_close(world);
+}
+
+/* A search halves the table: a row out of order is not found. */
+static void each_command_is_found_by_its_name(void **unused)
+{
+    (void)unused;
+    for (uint32_t i = 0; command_at(i) != NULL; i++)
+        if (command_find(string_of(command_at(i)->name)) != command_at(i))
+            fail_msg("%s stands in the wrong place of commands.def", command_at(i)->name);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(each_command_is_found_by_its_name),
+        cmocka_unit_test(pubsub_answers_as_redis_does),
+        cmocka_unit_test(transactions_answer_as_in_redis),
+        cmocka_unit_test(settings_are_taken_and_refused_as_by_redis),
+        cmocka_unit_test(keys_and_their_times_answer_as_in_redis),
+        cmocka_unit_test(clients_are_looked_after_as_in_redis),
+        cmocka_unit_test(a_connection_is_looked_after_as_in_redis),
+        cmocka_unit_test(lists_answer_as_in_redis),
+        cmocka_unit_test(hashes_answer_as_in_redis),
+        cmocka_unit_test(sets_answer_as_in_redis),
+        cmocka_unit_test(sorted_sets_answer_as_in_redis),
+        cmocka_unit_test(strings_and_numbers_answer_as_in_redis),
+        cmocka_unit_test(keys_get_other_names_and_are_found_as_in_redis),
+        cmocka_unit_test(elements_are_sorted_as_in_redis),
+        cmocka_unit_test(what_was_slow_is_asked_as_in_redis),
+        cmocka_unit_test(the_server_answers_as_redis),
+        cmocka_unit_test(a_sentinel_answers_as_the_real_one),
+        cmocka_unit_test(a_sentinel_watches_another_master_as_the_real_one),
+        cmocka_unit_test(what_is_not_simulated_is_said),
+        cmocka_unit_test(a_time_may_lie_behind_the_end_of_the_world),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

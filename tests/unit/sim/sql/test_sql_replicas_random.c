@@ -1,0 +1,343 @@
+/*
+ * Properties over random worlds of SQL databases: all dialects, standbys, pools, and faults,
+ * promotions, backups and restores, drawn.
+ *
+ * At any time the ledger says of each write what the log of its database says.  When all faults are
+ * over, a table has as many rows as its writer's books leave, and each standby has all of them.
+ * With a synchronous copy the loss of the primary's machine loses nothing.
+ *
+ * test_sql_replicas_random [COUNT [FIRST]]: so many seeds, from the first on; of one seed what is
+ * done is told.
+ */
+#define SEEDS 6
+#include "tests/unit/fixtures/random_faults.h"
+
+#include "sim/sql/replica_state.h"
+
+#define MANY      6 /* so many meet every dialect, safe and not */
+#define FAULTS    30
+#define DATABASES 3u
+
+static bool safe; /* commits wait for a copy, and nobody takes data away */
+static enum sql_dialect dialect;
+
+#define try(world, ...)                                                                            \
+    do {                                                                                           \
+        char tried_line[200];                                                                      \
+        snprintf(tried_line, sizeof tried_line, __VA_ARGS__);                                      \
+        if (plain_try(world, tried_line).id == ERROR_NONE && seed_count == 1)                      \
+            print_message("at %.3fs %s\n", (double)(world)->now_ns / 1e9, tried_line);             \
+    } while (0)
+
+static void settings_draw(char *words, size_t bytes)
+{
+    static const char *const levels[] = {"off", "local", "remote_write", "on", "remote_apply"};
+    static const char *const names[] = {"", "", "*", "FIRST 1 (d1, d2)", "ANY 2 (*)"};
+    if (dialect == SQL_POSTGRES)
+        snprintf(words, bytes,
+                 "synchronous_commit=%s synchronous_standby_names=\"%s\" fsync=%s archive_mode=on "
+                 "archive_to=vault archive_timeout=%us max_standby_streaming_delay=1s",
+                 safe ? "on" : ONE_OF(levels), safe ? "ANY 1 (d1, d2)" : ONE_OF(names),
+                 safe || draw(5) ? "on" : "off", (unsigned)draw(3) * 4);
+    else
+        snprintf(words, bytes,
+                 "log_bin=yes sync_binlog=%u innodb_flush_log_at_trx_commit=%u "
+                 "rpl_semi_sync_source_enabled=%s rpl_semi_sync_source_timeout=%s",
+                 safe ? 1 : (unsigned)draw(3), safe ? 1 : (unsigned)draw(3),
+                 safe || draw(2) ? "on" : "off", safe ? "1h" : "700");
+}
+
+static void build(struct world *world, uint64_t seed)
+{
+    static const char *const kinds[] = {"postgres", "mysql", "mariadb"};
+    static const char *const disks[] = {"ssd", "hdd", "nvme"};
+    static const char *const pools[] = {"hikari", "plain", "no"};
+    char settings[220];
+    draws = seed;
+    safe = seed % 2 != 0 && seed % 12 < 6;
+    dialect = (enum sql_dialect)(seed % SQL_DIALECTS);
+    say(world, "seed %u", (unsigned)seed);
+    say(world, "machine app");
+    say(world, "machine vault");
+    for (unsigned i = 0; i < DATABASES; i++) {
+        settings_draw(settings, sizeof settings);
+        say(world, "machine m%u disk=%s dirty_expire=3s dirty_writeback=1s", i, ONE_OF(disks));
+        say(world, "add %s d%u on m%u %s %s", kinds[dialect], i, i, settings,
+            i == 0                           ? ""
+            : i == 1 || safe || draw(2) != 0 ? "replicaof=d0"
+                                             : "replicaof=d1");
+    }
+    say(world,
+        "add client rows on app to=d0 op=insert rate=%u/s timeout=3s retry=%u pool=%s "
+        "socketTimeout=4s",
+        10 + (unsigned)draw(60), (unsigned)draw(2), ONE_OF(pools));
+    say(world, "add client bank on app to=d0 op=transfer table=accounts keys=12 rate=15/s "
+               "timeout=3s read_from=d1,d2 maximumPoolSize=3 socketTimeout=4s");
+    say(world, "add server shop on app calls=d0 calls_op=insert table=orders socketTimeout=4s "
+               "connectionTimeout=2s");
+    say(world, "add client users on app to=shop op=http rate=15/s timeout=3s");
+}
+
+static void point(struct world *world, unsigned to)
+{
+    try(world, "set rows to=d%u", to);
+    try(world, "set bank to=d%u", to);
+    try(world, "set shop calls=d%u", to);
+}
+
+/* A line with @ for a database's number and & for another's; some do not fit the moment. */
+static void try_drawn(struct world *world, const char *line, unsigned one)
+{
+    char words[120];
+    unsigned other = (one + 1 + (unsigned)draw(DATABASES - 1)) % DATABASES;
+    snprintf(words, sizeof words, "%s", line);
+    for (char *at = words; *at != 0; at++)
+        if (*at == '@' || *at == '&')
+            *at = (char)('0' + (*at == '@' ? one : other));
+    try(world, "%s", words);
+}
+
+static void break_something(struct world *world)
+{
+    static const char *const faults[] = {"kill d@",
+                                         "stop d@",
+                                         "restart d@",
+                                         "kill-backend d@",
+                                         "pause d@ for 2s",
+                                         "isolate m@",
+                                         "cut m@ m&",
+                                         "cut app m@",
+                                         "forget m@ m&",
+                                         "fill-disk m@",
+                                         "fail-disk m@",
+                                         "power-cut m@",
+                                         "alter-table d@",
+                                         "alter-table d@ takes=2s",
+                                         "lock-table d@ accounts for 2s",
+                                         "tell d@ STOP REPLICA SQL_THREAD",
+                                         "tell d@ STOP REPLICA",
+                                         "long-transaction d@ accounts for 3s",
+                                         "restart shop",
+                                         "dump d@ to=vault"};
+    static const char *const cures[] = {
+        "start d@", "power-on m@",    "free-disk m@",    "mend-disk m@",
+        "heal all", "power-on vault", "free-disk vault", "tell d@ START REPLICA"};
+    static const char *const drastic[] = {"promote d@",
+                                          "set d@ replicaof=d&",
+                                          "set d@ replicaof=\"\"",
+                                          "destroy m@",
+                                          "drop-table d@",
+                                          "drop-table d@ orders",
+                                          "dump d@ to=vault",
+                                          "dump d@",
+                                          "base-backup d@",
+                                          "restore d@ from=dump",
+                                          "restore d@ from=dump",
+                                          "restore d@ from=archive",
+                                          "restore d@ from=archive until=20s",
+                                          "restore d@ from=primary",
+                                          "power-cut vault",
+                                          "fill-disk vault",
+                                          "set d@ synchronous_standby_names=\"\"",
+                                          "set d@ rpl_semi_sync_source_enabled=off"};
+    unsigned one = (unsigned)draw(DATABASES), what = (unsigned)draw(safe ? 4 : 9);
+    const char *line = what < 2 ? ONE_OF(faults) : ONE_OF(drastic);
+    /* Semi-sync waits for the replica's page cache only. */
+    if (safe && dialect != SQL_POSTGRES && strstr(line, "power-cut") != NULL)
+        one = 0;
+    if (what == 2 || what == 3)
+        for (unsigned i = 0; i < 6; i++)
+            try_drawn(world, ONE_OF(cures), (unsigned)draw(DATABASES));
+    else if (what == 4)
+        point(world, one);
+    else
+        try_drawn(world, line, one);
+}
+
+static uint32_t database(const struct world *world, unsigned i)
+{
+    const char name[] = {'d', (char)('0' + i), 0};
+    return component_find(world, name);
+}
+
+/* Each write that the database answers for is lost if, and only if, its log has no such row. */
+static void ledger_meets_log(struct world *world, uint64_t seed, uint32_t id)
+{
+    const struct sql *db = sql_of(world, id);
+    bool *has = calloc(world->writes + 1, sizeof *has), dropped[4] = {0};
+    struct ledger_life life;
+    assert_non_null(has);
+    for (uint32_t place = db->log.records.count; place != 0; place--) {
+        const struct sql_record *record = sql_record(world, db, place);
+        dropped[record->table] |= record->change == CHANGE_DROP && (record->flags & RECORD_SHOWN);
+        has[record->write] |= !dropped[record->table] && !(record->flags & RECORD_BINLOG_ONLY);
+    }
+    const struct relay *relay = &copies_of(world, id)->relay;
+    for (uint32_t place = relay_received(world, id, NULL); place > relay_committed(world, id);
+         place--)
+        has[relay_record(world, relay, place)->write] = true;
+    for (uint64_t write = 1; write <= world->writes; write++) {
+        assert_true(ledger_of(world, write, &life));
+        if (life.outcome == LEDGER_ACKED && life.service == id && life.lost == has[write])
+            fail_msg("seed %u: %s has #%u: %d; the ledger says lost: %d", (unsigned)seed,
+                     component_at(world, id)->name, (unsigned)write, has[write], life.lost);
+    }
+    free(has);
+}
+
+static void all_start(struct world *world, unsigned from)
+{
+    try(world, "heal all");
+    for (unsigned i = from; i < DATABASES; i++) {
+        try(world, "power-on m%u", i);
+        try(world, "free-disk m%u", i);
+        try(world, "mend-disk m%u", i);
+        try(world, "resume d%u", i);
+    }
+    run_more_ms(world, 3000);
+    for (unsigned i = from; i < DATABASES; i++) {
+        const struct sql *db = sql_of(world, database(world, i));
+        if (db->log.stalled || db->phase == SQL_ENDS) /* for room, for a standby: a minute */
+            run_more_ms(world, 61000);
+    }
+    for (unsigned i = from; i < DATABASES; i++)
+        try(world, "start d%u", i);
+    run_more_ms(world, 8000);
+}
+
+/* One database takes over, and the others become new copies of it.  Returns its number. */
+static unsigned mend(struct world *world, unsigned heir)
+{
+    if (safe)
+        try(world, "destroy m0");
+    all_start(world, safe);
+    if (safe)
+        heir = 1u + (relay_received(world, database(world, 2), NULL) >
+                     relay_received(world, database(world, 1), NULL));
+    try(world, "set d%u replicaof=\"\"", heir);
+    point(world, heir);
+    all_start(world, 0);
+    for (unsigned s = 0; s < 600 && sql_of(world, database(world, heir))->replication.standby; s++)
+        run_more_ms(world, 1000); /* It applies its relay log first. */
+    for (unsigned i = 0; i < DATABASES; i++) {
+        if (i == heir)
+            continue;
+        try(world, "set d%u replicaof=d%u", i, heir);
+        try(world, "restore d%u from=primary", i);
+    }
+    try(world, "set d%u synchronous_standby_names=*", heir);
+    run_more_ms(world, 10000);
+    try(world, "set rows rate=0/s");
+    try(world, "set bank rate=0/s");
+    try(world, "set users rate=0/s");
+    run_more_ms(world, 130000); /* TCP sends again what a cut line has held up */
+    for (unsigned s = 0; s < 600 && replication_lag(world, database(world, heir)).bytes != 0; s++)
+        run_more_ms(world, 1000); /* A MySQL replica on a slow disk is still catching up. */
+    return heir;
+}
+
+static int64_t rows_of(struct world *world, uint32_t id, const char *table)
+{
+    return (int64_t)sql_table_of(world, id, sql_table(world, table)).rows;
+}
+
+/* Rows that are there a second time: the write was tried again. */
+static int64_t rows_again(struct world *world, uint32_t id, const char *table)
+{
+    const struct sql *db = sql_of(world, id);
+    bool *has = calloc(world->writes + 1, sizeof *has);
+    int64_t again = 0;
+    assert_non_null(has);
+    for (uint32_t place = 1; place <= db->log.records.count; place++) {
+        const struct sql_record *record = sql_record(world, db, place);
+        if (record->change != CHANGE_INSERT || record->table != sql_table(world, table) ||
+            (record->flags & RECORD_BINLOG_ONLY) != 0)
+            continue;
+        again += has[record->write];
+        has[record->write] = true;
+    }
+    free(has);
+    return rows_of(world, id, table) == 0 ? 0 : again;
+}
+
+static void rows_add_up(struct world *world, uint64_t seed, uint32_t id, const char *table,
+                        const char *writer)
+{
+    uint32_t client = component_find(world, writer);
+    int64_t acked = 0, rows = rows_of(world, id, table) - rows_again(world, id, table);
+    struct ledger_life life;
+    for (uint64_t write = 1; ledger_of(world, write, &life); write++)
+        acked += life.client == client && life.outcome == LEDGER_ACKED;
+    int64_t lost = (int64_t)ledger_acked_lost(world, client);
+    int64_t unacked = (int64_t)ledger_unacked_kept(world, client);
+    if (rows != acked - lost + unacked || (safe && lost != 0))
+        fail_msg("seed %u: %s has %d rows; %d were acked, %d lost, %d kept without an OK",
+                 (unsigned)seed, table, (int)rows, (int)acked, (int)lost, (int)unacked);
+    assert_int_equal(ledger_unreachable(world, client), 0);
+}
+
+static void account(struct world *world, uint64_t seed, unsigned heir)
+{
+    static const char *const tables[] = {"data", "orders", "accounts"};
+    uint32_t id = database(world, heir);
+    if (replication_replicas(world, id) != DATABASES - 1 || replication_lag(world, id).bytes != 0)
+        fail_msg("seed %u: %u follow d%u, %u bytes behind", (unsigned)seed,
+                 replication_replicas(world, id), heir, (unsigned)replication_lag(world, id).bytes);
+    for (unsigned i = 0; i < DATABASES; i++) {
+        ledger_meets_log(world, seed, database(world, i));
+        for (unsigned t = 0; t < 3; t++) {
+            int64_t lacks =
+                rows_of(world, id, tables[t]) - rows_of(world, database(world, i), tables[t]);
+            /* A binary log that is not synced may lose what the tables keep. */
+            if (lacks != 0 && (lacks < 0 || safe || dialect == SQL_POSTGRES))
+                fail_msg("seed %u: d%u has other rows in %s", (unsigned)seed, i, tables[t]);
+        }
+    }
+    rows_add_up(world, seed, id, "data", "rows");
+    rows_add_up(world, seed, id, "orders", "shop");
+    if (safe)
+        same(world, "world.acked_lost", 0);
+}
+
+static void no_commit_is_unaccounted_for(void **unused)
+{
+    (void)unused;
+    int64_t acked = 0, lost = 0;
+    for (uint64_t seed = first_seed; seed < first_seed + seed_count; seed++) {
+        struct world *world = plain_open(), *copy = plain_open();
+        build(world, seed);
+        run_more_ms(world, 1000);
+        try(world, "dump d0 to=vault");
+        try(world, "base-backup d0");
+        for (unsigned i = 0; i < FAULTS; i++) {
+            /* often so soon that the last one is still at work; seldom beyond all time-outs */
+            run_more_ms(world, draw(draw(3) == 0 ? 150 : draw(25) == 0 ? 70000 : 3000));
+            plain_check(world);
+            break_something(world);
+            plain_check(world);
+            for (unsigned d = 0; d < DATABASES; d++)
+                ledger_meets_log(world, seed, database(world, d));
+        }
+        unsigned wish = (unsigned)draw(DATABASES);
+        world_copy(copy, world);
+        unsigned heir = mend(world, wish);
+        mend(copy, wish);
+        plain_check(world);
+        if (trace_digest(world) != trace_digest(copy))
+            fail_msg("seed %u: a copy goes another way", (unsigned)seed);
+        account(world, seed, heir);
+        acked += plain_metric(world, "rows.acked");
+        lost += plain_metric(world, "rows.acked_lost");
+        plain_close(world);
+        plain_close(copy);
+    }
+    print_message("%lld rows acked, %lld of them lost\n", (long long)acked, (long long)lost);
+    assert_true(seed_count < MANY || (lost > 0 && lost < acked));
+}
+
+int main(int argc, char **argv)
+{
+    seeds_read(argc, argv);
+    const struct CMUnitTest tests[] = {cmocka_unit_test(no_commit_is_unaccounted_for)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
