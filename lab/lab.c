@@ -41,7 +41,7 @@ static struct app *app_of(void *screen)
 /* --- apps outside -------------------------------------------------------------------------------
  */
 
-static void on_hears(void *user, const struct guest_output *output)
+static void on_hears(void *user, const struct external_app_output *output)
 {
     struct app *app = app_of(user);
     if (app->serve)
@@ -112,7 +112,7 @@ static void serve_follow(struct app *app)
 static void on_updated(struct screen_loop *screen)
 {
     struct app *app = screen->user;
-    const char *link = linked_in_answer(&screen->model);
+    const char *link = linked_run_in_answer(&screen->model);
     if (link)
         snprintf(app->link, sizeof app->link, "%.*s", (int)strcspn(link, "\n"), link);
     serve_follow(app);
@@ -171,7 +171,7 @@ static int run_screen(struct app *app, const struct lab_options *options)
     screen->updated = on_updated;
     screen->file_changed = reload_file;
     screen->ended = on_ended;
-    screen->drawn = host_is_page() ? bridge_report : NULL;
+    screen->drawn = host_is_page() ? page_bridge_report : NULL;
     screen->go = location_go;
     serving_of(&screen->model)->wanted = options->serves;
     app->port = options->port;

@@ -57,7 +57,8 @@ static char *open_resolve_word(const char *word, enum shelf *shelf)
                    ? NULL
                    : address_place(&address, shelf);
     }
-    char *path = place_is_path(word) || strchr(word, '/') ? NULL : places_look_up(word, shelf);
+    char *path =
+        place_is_path(word) || strchr(word, '/') ? NULL : content_paths_look_up(word, shelf);
     if (path)
         return path;
     *shelf = SHELVES;
@@ -103,7 +104,7 @@ static bool open_path(struct model *model, const char *path)
         return project_view_open(model, path, 0);
     if (import_is_deployment(path))
         return open_deployment(model, path);
-    char *world = places_world(path, &error);
+    char *world = content_paths_world(path, &error);
     bool opened = world && model_open_file(model, world);
     if (opened)
         model_start_system(model);
@@ -123,7 +124,7 @@ bool open_word(struct model *model, const char *word)
     }
     bool opened = path && open_path(model, path);
     if (opened && !model->message[0])
-        places_collision(word, model->language, &TEXT(model->message));
+        content_paths_collision(word, model->language, &TEXT(model->message));
     free(path);
     return opened;
 }
@@ -155,7 +156,7 @@ static bool open_embedded(struct model *model, const struct address *address)
     char *path = address->run ? NULL : address_place(address, &shelf);
     bool lesson = path && shelf == SHELF_LESSONS && home_folder(model, path, &at);
     if (address->run)
-        linked_open(model, address);
+        linked_run_open(model, address);
     else if (!path)
         say_unknown(model, address->name);
     else if (shelf_has_files(shelf))
@@ -229,9 +230,9 @@ bool open_address(struct model *model, const struct address *address)
     if (address->embed)
         return open_embedded(model, address);
     if (address->run) {
-        bool opened = linked_open(model, address);
+        bool opened = linked_run_open(model, address);
         if (opened)
-            linked_follow(model);
+            linked_run_follow(model);
         return opened;
     }
     char *path = address_place(address, &shelf);
@@ -314,7 +315,7 @@ static bool world_add(struct text *to, const struct model *model)
         enum shelf shelf;
         memcpy(file, model->file, sizeof file);
         place_word(file, &TEXT_CLEARED(word));
-        char *path = places_look_up(word, &shelf);
+        char *path = content_paths_look_up(word, &shelf);
         if (!path || shelf != SHELF_WORLDS || strcmp(path, file) != 0)
             word[0] = 0;
         free(path);

@@ -263,7 +263,7 @@ static void write_article(struct json *json, const struct model *model)
     json_string(json, "article", name);
 }
 
-void bridge_report(struct screen_loop *screen)
+void page_bridge_report(struct screen_loop *screen)
 {
     struct model *model = &screen->model;
     char title[LINE_BYTES] = "", *written = NULL;

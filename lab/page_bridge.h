@@ -6,7 +6,7 @@
 #include "lab/base/paths/address.h"
 
 /* Sends the page a description of the frame that was just drawn. */
-void bridge_report(struct screen_loop *screen);
+void page_bridge_report(struct screen_loop *screen);
 
 /* Appends the open screen's address, which is empty for home. Returns false if it has none. */
 bool location_address_add(struct text *to, const struct model *model);

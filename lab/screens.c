@@ -18,7 +18,7 @@ const struct screen *const screens[] = {
     /* on call */
     &calls_screen, &phone_screen, &call_screen, &retro_screen,
     /* a closer look */
-    &project_screen, &singles_screen, &limit_screen,
+    &project_screen, &spof_screen_screen, &limit_screen,
     /* an experiment */
     &experiment_screen,
     /* a lesson */

@@ -391,7 +391,7 @@ static void pairs_put(struct world *world, uint32_t id, const struct kind *kind,
     if (runs && kind->settled)
         kind->settled(world, id);
     if (kind == catalog[KIND_CLIENT])
-        shape_was_set(world, id, pairs->given);
+        traffic_shape_was_set(world, id, pairs->given);
     probe_was_set(world, id, pairs->given);
     if (runs)
         container_notify(world, id, CONTAINER_SET);

@@ -22,30 +22,31 @@ static bool is_cut_off(const struct world *world, uint32_t machine)
     return others;
 }
 
-struct reach world_reach(const struct world *world, uint32_t id)
+struct reachability world_reach(const struct world *world, uint32_t id)
 {
     const struct component *component = component_at(world, id);
     if (component->machine == 0)
-        return (struct reach){REACH_ANSWERS, 0};
+        return (struct reachability){REACHABILITY_ANSWERS, 0};
     if (!component_at(world, component->machine)->up)
-        return (struct reach){REACH_NO_ROUTE, NO_ROUTE_NS};
+        return (struct reachability){REACHABILITY_NO_ROUTE, NO_ROUTE_NS};
     if (is_cut_off(world, component->machine))
-        return (struct reach){REACH_TIMED_OUT, TIMED_OUT_NS};
+        return (struct reachability){REACHABILITY_TIMED_OUT, TIMED_OUT_NS};
     if (!component->up)
-        return (struct reach){REACH_REFUSED, 0};
+        return (struct reachability){REACHABILITY_REFUSED, 0};
     if (component->paused)
-        return (struct reach){REACH_SILENT, TIME_NEVER};
-    return (struct reach){REACH_ANSWERS, 0};
+        return (struct reachability){REACHABILITY_SILENT, TIME_NEVER};
+    return (struct reachability){REACHABILITY_ANSWERS, 0};
 }
 
-void reach_add(struct text *text, const struct world *world, uint32_t id, enum reach_end end)
+void reachability_add(struct text *text, const struct world *world, uint32_t id,
+                      enum reachability_end end)
 {
-    static const char *const reasons[] = {[REACH_NO_ROUTE] = "No route to host",
-                                          [REACH_TIMED_OUT] = "Connection timed out",
-                                          [REACH_REFUSED] = "Connection refused"};
+    static const char *const reasons[] = {[REACHABILITY_NO_ROUTE] = "No route to host",
+                                          [REACHABILITY_TIMED_OUT] = "Connection timed out",
+                                          [REACHABILITY_REFUSED] = "Connection refused"};
     const struct component *component = component_at(world, id);
     bool redis = component->kind == KIND_STORE || component->kind == KIND_SENTINEL;
-    if (end == REACH_ANSWERS || end == REACH_SILENT)
+    if (end == REACHABILITY_ANSWERS || end == REACHABILITY_SILENT)
         return;
     text_add(text, redis                             ? "Could not connect to Redis at "
                    : component->kind == KIND_MACHINE ? "ssh: connect to host "

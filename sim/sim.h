@@ -53,8 +53,8 @@ enum world_stop {
 enum world_stop world_run(struct world *world, uint64_t until_ns, uint64_t budget);
 
 /* What an app outside of the world does: at now_ns, after all events before it.  To repeat a run,
- * put the same inputs in at the same places.  False: see guest_input. */
-bool world_input(struct world *world, const struct guest_input *input);
+ * put the same inputs in at the same places.  False: see external_app_input. */
+bool world_input(struct world *world, const struct external_app_input *input);
 
 /* Time of the next event, TIME_NEVER when none waits. */
 uint64_t world_next(struct world *world);

@@ -51,7 +51,7 @@ static bool read_failed(struct world *world, uint32_t id, struct value *value)
 static bool read_dark(struct world *world, uint32_t id, struct value *value)
 {
     (void)id;
-    return metric_result(value, dark_ns(world, dark_of_all(world)));
+    return metric_result(value, outage_seconds_ns(world, outage_seconds_of_all(world)));
 }
 
 static bool read_acked_lost(struct world *world, uint32_t id, struct value *value)
@@ -162,8 +162,9 @@ static void world_event(struct world *world, uint32_t id, const struct event *ev
         fault_leak_due(world, event);
     else if (event_what(event) == RESTART_EVENT_CRASH)
         restart_crash_due(world, event);
-    else if (event_what(event) == SHAPE_EVENT_STEP || event_what(event) == SHAPE_EVENT_RUSH)
-        shape_event(world, event);
+    else if (event_what(event) == TRAFFIC_SHAPE_EVENT_STEP ||
+             event_what(event) == TRAFFIC_SHAPE_EVENT_RUSH)
+        traffic_shape_event(world, event);
     else if (probe_is_event(event))
         probe_event(world, event);
     else if (event_what(event) == RESTART_EVENT)

@@ -108,9 +108,10 @@ void earlier_world_substitute(int argc, char **argv, int file, const struct opti
     static char earlier_name[PLACE_BYTES];
     text_printf(&TEXT_CLEARED(earlier_name), "%s@" EARLIER_VERSION, argv[file]);
     struct world_choice choice = {0};
-    choice.earlier = read_world_quietly(places_find_versioned_world(earlier_name));
-    choice.current =
-        choice.earlier ? read_world_quietly(places_world(argv[file], &(struct error){0})) : NULL;
+    choice.earlier = read_world_quietly(content_paths_find_versioned_world(earlier_name));
+    choice.current = choice.earlier
+                         ? read_world_quietly(content_paths_world(argv[file], &(struct error){0}))
+                         : NULL;
     if (choice.current) {
         visit_option_values(&choice, argc, argv, options, collect_added_name);
         visit_option_values(&choice, argc, argv, options, classify_names_in_command);

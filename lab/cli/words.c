@@ -146,9 +146,9 @@ char *batch_read(const char *word, size_t *bytes, enum language language)
         return batch_read_file(word, bytes, language);
     char note[2 * PLACE_BYTES];
     struct text text = TEXT(note);
-    if (places_collision(word, language, &text))
+    if (content_paths_collision(word, language, &text))
         fprintf(stderr, "outage: %s\n", make_printable(note));
-    char *path = places_world(word, &error);
+    char *path = content_paths_world(word, &error);
     char *script = path ? batch_read_file(path, bytes, language) : NULL;
     if (!path)
         batch_error(word, NULL, &error, language);

@@ -63,12 +63,13 @@ static uint64_t figure(const struct serve *serve, const char *metric)
 /* --- keys ------------------------------------------------------------------------------------- */
 
 /* Its store can be asked again. */
-static bool lost_lately(const struct serve *serve, const struct guest_key *key, uint32_t state)
+static bool lost_lately(const struct serve *serve, const struct external_app_key *key,
+                        uint32_t state)
 {
     return key->state == state && component_at(served_world(serve), key->store)->up;
 }
 
-static bool say_keys(struct serve *serve, const struct guest_key *keys, uint32_t count,
+static bool say_keys(struct serve *serve, const struct external_app_key *keys, uint32_t count,
                      uint32_t state, const char *en, const char *ko)
 {
     char names[LINE_BYTES];
@@ -94,7 +95,7 @@ static bool say_keys(struct serve *serve, const struct guest_key *keys, uint32_t
 /* After a restart.  What is lost is known when the store has read its files. */
 static void look_at_keys(struct serve *serve)
 {
-    static struct guest_key keys[KEYS_MOST];
+    static struct external_app_key keys[KEYS_MOST];
     uint64_t lost = figure(serve, "acked_lost");
     uint64_t fault_ns = ledger_fault_ns(served_world(serve), serve->guest);
     uint64_t now_ns = session_now(serve->session);
@@ -106,16 +107,17 @@ static void look_at_keys(struct serve *serve)
         return;
     }
     serve->told.keys_ns = now_ns;
-    const struct guest_key_counts found =
-        guest_keys_since(served_world(serve), serve->guest, serve->told.lost_ns, keys, KEYS_MOST);
+    const struct external_app_key_counts found = external_app_keys_since(
+        served_world(serve), serve->guest, serve->told.lost_ns, keys, KEYS_MOST);
     uint32_t count = found.lost + found.back; /* they come first */
     count = count < KEYS_MOST ? count : KEYS_MOST;
-    bool gone = say_keys(serve, keys, count, GUEST_KEY_GONE, "Acknowledged keys were lost: {0}",
-                         "성공 응답을 받은 키가 유실됐습니다: {0}");
-    bool old = say_keys(serve, keys, count, GUEST_KEY_WAS,
+    bool gone =
+        say_keys(serve, keys, count, EXTERNAL_APP_KEY_GONE, "Acknowledged keys were lost: {0}",
+                 "성공 응답을 받은 키가 유실됐습니다: {0}");
+    bool old = say_keys(serve, keys, count, EXTERNAL_APP_KEY_WAS,
                         "Acknowledged keys reverted to an older value: {0}",
                         "성공 응답을 받은 키가 이전 값으로 돌아갔습니다: {0}");
-    bool back = say_keys(serve, keys, count, GUEST_KEY_BACK, "Deleted keys reappeared: {0}",
+    bool back = say_keys(serve, keys, count, EXTERNAL_APP_KEY_BACK, "Deleted keys reappeared: {0}",
                          "삭제한 키가 되살아났습니다: {0}");
     if (!gone && !old && !back)
         return;
@@ -131,7 +133,7 @@ static void look_at_connections(struct serve *serve)
     struct text text = TEXT(words);
     uint64_t connections = figure(serve, "connections"), broken = figure(serve, "broken");
     uint64_t now_ns = session_now(serve->session);
-    const char *program = guest_program(served_world(serve), serve->guest);
+    const char *program = external_app_program(served_world(serve), serve->guest);
     if (connections > 0) {
         if (serve->told.here_ns == 0 || now_ns > serve->told.here_ns + AWAY_NS)
             say(serve, NULL, "An app connected.", "앱이 접속했습니다.");

@@ -27,8 +27,9 @@ static bool watch_for_probe(struct serve *serve, uint32_t number, bool back, uin
     line->counted = true;
     if (!back || sockets_segments(serve->sockets, number) == line->segments)
         return true;
-    line->probed = session_input(serve->session,
-                                 &(struct guest_input){.kind = GUEST_PROBES, .number = number});
+    line->probed =
+        session_input(serve->session,
+                      &(struct external_app_input){.kind = EXTERNAL_APP_PROBES, .number = number});
     return false;
 }
 
@@ -81,14 +82,15 @@ void deaf_follow(struct serve *serve)
     for (uint32_t number = 1; number <= SOCKETS_MAX; number++) {
         const struct world *world = served_world(serve);
         uint32_t to = 0;
-        enum guest_deaf how =
-            serve->lines[number].open ? guest_deaf(world, serve->guest, number, &to) : DEAF_NOT;
+        enum external_app_deaf how = serve->lines[number].open
+                                         ? external_app_deaf(world, serve->guest, number, &to)
+                                         : DEAF_NOT;
         if (how == DEAF_NOT) {
             deaf_forget(&serve->lines[number]);
             continue;
         }
-        bool back =
-            component_is_process(world, to) && guest_door(world, serve->guest, to) != DOOR_SILENT;
+        bool back = component_is_process(world, to) &&
+                    external_app_door(world, serve->guest, to) != DOOR_SILENT;
         if (!watch_for_probe(serve, number, back, wall_ns) || !back || how == DEAF_IDLE)
             continue;
         serve->deaf.listen += how == DEAF_LISTENS;

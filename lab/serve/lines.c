@@ -8,7 +8,7 @@
 
 static bool input(struct serve *serve, uint32_t kind, uint32_t number)
 {
-    struct guest_input input = {.kind = kind, .number = number};
+    struct external_app_input input = {.kind = kind, .number = number};
     return session_input(serve->session, &input);
 }
 
@@ -16,20 +16,21 @@ static void line_forget(struct serve *serve, uint32_t number)
 {
     struct line *line = &serve->lines[number];
     serve->waiting -= line->waits;
-    split_release(&line->split);
+    resp_parser_release(&line->split);
     *line = (struct line){0};
 }
 
 static bool is_answered(const struct serve *serve, uint32_t number)
 {
-    return guest_unanswered(served_world(serve), serve->guest, number) == 0;
+    return external_app_unanswered(served_world(serve), serve->guest, number) == 0;
 }
 
 /* The app is done with it. */
 static void line_close(struct serve *serve, uint32_t number)
 {
     if (serve->lines[number].open)
-        input(serve, is_answered(serve, number) ? GUEST_CLOSES : GUEST_LEAVES, number);
+        input(serve, is_answered(serve, number) ? EXTERNAL_APP_CLOSES : EXTERNAL_APP_LEAVES,
+              number);
     line_forget(serve, number);
 }
 
@@ -38,8 +39,8 @@ static void line_close(struct serve *serve, uint32_t number)
 static void on_opened(void *user, uint32_t number, uint32_t port)
 {
     struct serve *serve = user;
-    struct guest_input opens = {
-        .kind = GUEST_OPENS, .number = number, .to = serve->ports[port].part};
+    struct external_app_input opens = {
+        .kind = EXTERNAL_APP_OPENS, .number = number, .to = serve->ports[port].part};
     serve->lines[number] = (struct line){.open = session_input(serve->session, &opens)};
     if (!serve->lines[number].open) {
         news_full(serve);
@@ -77,11 +78,11 @@ static void line_answered(struct serve *serve, uint32_t number)
 static bool line_say(struct serve *serve, uint32_t number)
 {
     struct line *line = &serve->lines[number];
-    struct guest_input says = {.kind = GUEST_SAYS,
-                               .number = number,
-                               .words = line->split.words,
-                               .bytes = line->split.bytes,
-                               .wire_bytes = line->split.wire_bytes};
+    struct external_app_input says = {.kind = EXTERNAL_APP_SAYS,
+                                      .number = number,
+                                      .words = line->split.words,
+                                      .bytes = line->split.bytes,
+                                      .wire_bytes = line->split.wire_bytes};
     if (!session_input(serve->session, &says)) {
         news_full(serve);
         line_close(serve, number);
@@ -93,12 +94,12 @@ static bool line_say(struct serve *serve, uint32_t number)
 }
 
 /* False: the connection is no more. */
-static bool line_found(struct serve *serve, uint32_t number, enum split_found found)
+static bool line_found(struct serve *serve, uint32_t number, enum resp_parser_found found)
 {
     struct line *line = &serve->lines[number];
-    if (found == SPLIT_REQUEST)
+    if (found == RESP_PARSER_REQUEST)
         return line_say(serve, number);
-    line->wrong = found == SPLIT_ERROR;
+    line->wrong = found == RESP_PARSER_ERROR;
     if (line->wrong)
         return true;
     line_close(serve, number);
@@ -112,19 +113,19 @@ static void on_said(void *user, uint32_t number, const char *at, size_t bytes)
     struct serve *serve = user;
     struct line *line = &serve->lines[number];
     const char *end = at + bytes;
-    enum split_found found;
+    enum resp_parser_found found;
     bool many = false;
     if (is_answered(serve, number))
         line->owed_bytes = 0;
     while (line->open && !line->wrong &&
-           (found = split_next(&line->split, &at, end)) != SPLIT_MORE) {
+           (found = resp_parser_next(&line->split, &at, end)) != RESP_PARSER_MORE) {
         if (!many && at < end)
-            many = input(serve, GUEST_PIPES, number);
+            many = input(serve, EXTERNAL_APP_PIPES, number);
         if (!line_found(serve, number, found))
             return;
     }
     if (many)
-        input(serve, GUEST_PIPES, number);
+        input(serve, EXTERNAL_APP_PIPES, number);
     if (line->wrong || line->owed_bytes > OWED_BYTES_MAX) {
         sockets_hear(serve->sockets, number, false);
         line_wait(serve, number);
@@ -150,7 +151,7 @@ static void on_rests(void *user, uint32_t number, bool rests)
 {
     struct serve *serve = user;
     if (serve->lines[number].open)
-        input(serve, rests ? GUEST_RESTS : GUEST_READS, number);
+        input(serve, rests ? EXTERNAL_APP_RESTS : EXTERNAL_APP_READS, number);
 }
 
 struct sockets_callbacks lines_callbacks(struct serve *serve)
@@ -161,17 +162,17 @@ struct sockets_callbacks lines_callbacks(struct serve *serve)
 
 /* --- what it hears ---------------------------------------------------------------------------- */
 
-void lines_hear(struct serve *serve, const struct guest_output *output)
+void lines_hear(struct serve *serve, const struct external_app_output *output)
 {
     struct line *line = output->number <= SOCKETS_MAX ? &serve->lines[output->number] : NULL;
     if (!line || !line->open)
         return;
-    if (output->kind == GUEST_HEARS) {
+    if (output->kind == EXTERNAL_APP_HEARS) {
         sockets_say(serve->sockets, output->number, output->at, output->bytes);
         return;
     }
     line_forget(serve, output->number);
-    if (output->kind == GUEST_CLOSED)
+    if (output->kind == EXTERNAL_APP_CLOSED)
         sockets_finish(serve->sockets, output->number);
     else
         sockets_reset(serve->sockets, output->number);

@@ -48,8 +48,8 @@ static void missing_add(struct text *to, const struct world *world, enum languag
 {
     const char *names = "";
     for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE)) != 0;)
-        if (strlen(served_missed(world, id)) > strlen(names))
-            names = served_missed(world, id);
+        if (strlen(external_ports_missed(world, id)) > strlen(names))
+            names = external_ports_missed(world, id);
     if (*names)
         TEXT_TEMPLATE(to,
                       tr(language, "Your app sent Redis commands that are not simulated: {0}",
@@ -59,8 +59,8 @@ static void missing_add(struct text *to, const struct world *world, enum languag
 
 static void password_add(struct text *to, const struct world *world, enum language language)
 {
-    uint32_t guest = guest_find(world);
-    if (guest != 0 && guest_sent_password(world, guest))
+    uint32_t guest = external_app_find(world);
+    if (guest != 0 && external_app_sent_password(world, guest))
         text_add(to, tr(language,
                         "This Redis has no password. Remove the password from your app, or set the "
                         "username to default.",

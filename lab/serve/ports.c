@@ -41,7 +41,7 @@ static bool make_guest(struct serve *serve, struct error *error)
 
 static bool port_put(struct serve *serve, uint32_t part, uint16_t port)
 {
-    struct guest_input input = {.kind = GUEST_SERVES, .to = part, .port = port};
+    struct external_app_input input = {.kind = EXTERNAL_APP_SERVES, .to = part, .port = port};
     serve->ports[serve->port_count++] = (struct serve_port){.part = part, .port = port};
     return session_input(serve->session, &input);
 }
@@ -115,16 +115,16 @@ static bool has_guest(const struct serve *serve)
 static bool introduce(struct serve *serve, struct error *error)
 {
     uint64_t passed_ns = serve->options.wall_ns() - serve->opened_ns;
-    if (guest_find(served_world(serve)) == 0 && !make_guest(serve, error))
+    if (external_app_find(served_world(serve)) == 0 && !make_guest(serve, error))
         return false;
-    serve->guest = guest_find(served_world(serve));
-    struct guest_input date = {.kind = GUEST_DATE,
-                               .date_ms = serve->options.date_ms + passed_ns / MS_NS -
-                                          session_now(serve->session) / MS_NS};
+    serve->guest = external_app_find(served_world(serve));
+    struct external_app_input date = {.kind = EXTERNAL_APP_DATE,
+                                      .date_ms = serve->options.date_ms + passed_ns / MS_NS -
+                                                 session_now(serve->session) / MS_NS};
     bool told = session_input(serve->session, &date);
     for (uint32_t i = 0; i < serve->port_count; i++) {
-        struct guest_input serves = {
-            .kind = GUEST_SERVES, .to = serve->ports[i].part, .port = serve->ports[i].port};
+        struct external_app_input serves = {
+            .kind = EXTERNAL_APP_SERVES, .to = serve->ports[i].part, .port = serve->ports[i].port};
         told = session_input(serve->session, &serves) && told;
     }
     if (!told)
@@ -149,7 +149,7 @@ static enum port_state state_of(const struct serve *serve, uint32_t part)
     const struct world *world = served_world(serve);
     if (!component_is_process(world, part) || !has_guest(serve) || session_behind(serve->session))
         return PORT_REFUSES;
-    switch (guest_door(world, serve->guest, part)) {
+    switch (external_app_door(world, serve->guest, part)) {
     case DOOR_OPEN:
         return PORT_OPEN;
     case DOOR_SILENT:

@@ -33,7 +33,7 @@ static bool room_for(char **at, uint32_t *room, uint32_t bytes)
     return true;
 }
 
-static void begin(struct split *split)
+static void begin(struct resp_parser *split)
 {
     if (split->room > KEPT_BYTES) {
         free(split->words);
@@ -45,7 +45,7 @@ static void begin(struct split *split)
 }
 
 /* Room for so many bytes more; false: they are not kept. */
-static bool words_room(struct split *split, uint32_t more)
+static bool words_room(struct resp_parser *split, uint32_t more)
 {
     if (split->long_one)
         return false;
@@ -58,14 +58,14 @@ static bool words_room(struct split *split, uint32_t more)
     return !split->no_memory;
 }
 
-static void word_put(struct split *split, struct string word)
+static void word_put(struct resp_parser *split, struct string word)
 {
     if (words_room(split, string_packed_bytes(word.bytes)))
         split->bytes = (uint32_t)(string_pack(split->words + split->bytes, word) - split->words);
 }
 
 /* Its name, and why nobody will know it. */
-static void name_long_one(struct split *split)
+static void name_long_one(struct resp_parser *split)
 {
     char name[LONG_NAME_BYTES + sizeof LONG_WORDS] = "request";
     const char *at = split->words;
@@ -82,7 +82,7 @@ static void name_long_one(struct split *split)
     word_put(split, string_of(name));
 }
 
-static enum split_found request(struct split *split)
+static enum resp_parser_found request(struct resp_parser *split)
 {
     const char *at = split->words;
     struct string first;
@@ -91,22 +91,22 @@ static enum split_found request(struct split *split)
         name_long_one(split);
     else if (split->bytes > 0 && string_next(&at, split->words + split->bytes, &first) &&
              first.bytes >= 4 && (string_is(first, "post") || string_is(first, "host:")))
-        return SPLIT_FOREIGN;
-    return split->bytes > 0 ? SPLIT_REQUEST : SPLIT_MORE;
+        return RESP_PARSER_FOREIGN;
+    return split->bytes > 0 ? RESP_PARSER_REQUEST : RESP_PARSER_MORE;
 }
 
-static enum split_found error(struct split *split, const char *words)
+static enum resp_parser_found error(struct resp_parser *split, const char *words)
 {
     split->error = words;
-    return SPLIT_ERROR;
+    return RESP_PARSER_ERROR;
 }
 
 /* --- lines ------------------------------------------------------------------------------------ */
 
 /* The line up to and with `last`, and `more` bytes behind it; its beginning may have come before.
  * Empty (at NULL): its end is not here yet. */
-static struct string line_take(struct split *split, const char **at, const char *end, char last,
-                               uint32_t more)
+static struct string line_take(struct resp_parser *split, const char **at, const char *end,
+                               char last, uint32_t more)
 {
     const char *from = *at, *stop = NULL;
     if (split->line_bytes > 0 && more > 0 && split->line[split->line_bytes - 1] == last)
@@ -133,7 +133,7 @@ static struct string line_take(struct split *split, const char **at, const char 
 }
 
 /* No end of a line for so long: no line will come. */
-static bool line_too_long(const struct split *split)
+static bool line_too_long(const struct resp_parser *split)
 {
     return split->line_bytes > LINE_BYTES_MAX;
 }
@@ -188,7 +188,7 @@ static bool word_read(const char **at, const char *end, char *word, uint32_t *by
     return true;
 }
 
-static enum split_found line_split(struct split *split, struct string line)
+static enum resp_parser_found line_split(struct resp_parser *split, struct string line)
 {
     const char *nul = memchr(line.at, '\0', line.bytes); /* a line ends there, too */
     const char *at = line.at, *end = nul ? nul : line.at + line.bytes;
@@ -210,40 +210,42 @@ static enum split_found line_split(struct split *split, struct string line)
     return right ? request(split) : error(split, "Protocol error: unbalanced quotes in request");
 }
 
-static enum split_found line_next(struct split *split, const char **at, const char *end)
+static enum resp_parser_found line_next(struct resp_parser *split, const char **at, const char *end)
 {
     struct string line = line_take(split, at, end, '\n', 0);
     if (line.at)
         return line_split(split, line);
     return line_too_long(split) ? error(split, "Protocol error: too big inline request")
-                                : SPLIT_MORE;
+                                : RESP_PARSER_MORE;
 }
 
 /* --- a request as an array -------------------------------------------------------------------- */
 
 /* "*3" */
-static enum split_found array_begin(struct split *split, const char **at, const char *end)
+static enum resp_parser_found array_begin(struct resp_parser *split, const char **at,
+                                          const char *end)
 {
     int64_t count;
     struct string line = line_take(split, at, end, '\r', 1);
     if (!line.at)
         return line_too_long(split) ? error(split, "Protocol error: too big mbulk count string")
-                                    : SPLIT_MORE;
+                                    : RESP_PARSER_MORE;
     if (!string_number((struct string){line.at + 1, line.bytes - 1}, &count) || count > INT_MAX)
         return error(split, "Protocol error: invalid multibulk length");
     split->arguments = count < 0 ? 0 : (uint32_t)count;
     split->whole = split->arguments == 0;
-    return SPLIT_MORE;
+    return RESP_PARSER_MORE;
 }
 
 /* "$5" */
-static enum split_found argument_begin(struct split *split, const char **at, const char *end)
+static enum resp_parser_found argument_begin(struct resp_parser *split, const char **at,
+                                             const char *end)
 {
     int64_t bytes;
     struct string line = line_take(split, at, end, '\r', 1);
     if (!line.at)
         return line_too_long(split) ? error(split, "Protocol error: too big bulk count string")
-                                    : SPLIT_MORE;
+                                    : RESP_PARSER_MORE;
     if (line.bytes == 0 || *line.at != '$') {
         memcpy(split->wrong, WRONG, sizeof WRONG);
         split->wrong[sizeof WRONG - 3] = (char)(line.bytes == 0 ? '\r' : *line.at);
@@ -256,11 +258,12 @@ static enum split_found argument_begin(struct split *split, const char **at, con
     if (words_room(split, string_packed_bytes(0) + 4))
         split->bytes = (uint32_t)(string_pack_length(split->words + split->bytes, (uint32_t)bytes) -
                                   split->words);
-    return SPLIT_MORE;
+    return RESP_PARSER_MORE;
 }
 
 /* Its bytes, and the end of its line, which may be any two. */
-static enum split_found argument_take(struct split *split, const char **at, const char *end)
+static enum resp_parser_found argument_take(struct resp_parser *split, const char **at,
+                                            const char *end)
 {
     uint32_t here = end - *at < split->left ? (uint32_t)(end - *at) : split->left;
     uint32_t text = split->left > 2 ? split->left - 2 : 0;
@@ -274,10 +277,10 @@ static enum split_found argument_take(struct split *split, const char **at, cons
     split->wire_bytes += here;
     split->left -= here;
     if (split->left > 0)
-        return SPLIT_MORE;
+        return RESP_PARSER_MORE;
     if (words_room(split, 1))
         split->words[split->bytes++] = '\0';
-    return --split->arguments == 0 ? request(split) : SPLIT_MORE;
+    return --split->arguments == 0 ? request(split) : RESP_PARSER_MORE;
 }
 
 /* --- the usual request: an array that came in one piece --------------------------------------- */
@@ -297,7 +300,7 @@ static inline const char *head_read(const char *c, const char *end, char sign, u
 }
 
 /* False: nothing is taken, and the steps above read the request, find its error or make room. */
-static bool array_whole(struct split *split, const char **at, const char *end)
+static bool array_whole(struct resp_parser *split, const char **at, const char *end)
 {
     uint32_t count, bytes;
     const char *c = head_read(*at, end, '*', &count);
@@ -317,10 +320,10 @@ static bool array_whole(struct split *split, const char **at, const char *end)
     return true;
 }
 
-enum split_found split_next(struct split *split, const char **at, const char *end)
+enum resp_parser_found resp_parser_next(struct resp_parser *split, const char **at, const char *end)
 {
-    enum split_found found = SPLIT_MORE;
-    while (found == SPLIT_MORE && *at < end) {
+    enum resp_parser_found found = RESP_PARSER_MORE;
+    while (found == RESP_PARSER_MORE && *at < end) {
         if (split->whole)
             begin(split);
         if (split->left > 0)
@@ -339,9 +342,9 @@ enum split_found split_next(struct split *split, const char **at, const char *en
     return found;
 }
 
-void split_release(struct split *split)
+void resp_parser_release(struct resp_parser *split)
 {
     free(split->words);
     free(split->line);
-    *split = (struct split){0};
+    *split = (struct resp_parser){0};
 }

@@ -14,15 +14,15 @@
 
 #define REQUEST_BYTES_MAX (1u << 20)
 
-enum split_found {
-    SPLIT_MORE,    /* the piece is used up */
-    SPLIT_REQUEST, /* words: one request */
-    SPLIT_ERROR,   /* error: what Redis answers before it closes the connection */
-    SPLIT_FOREIGN  /* HTTP, as a web page would send it: closed without an answer */
+enum resp_parser_found {
+    RESP_PARSER_MORE,    /* the piece is used up */
+    RESP_PARSER_REQUEST, /* words: one request */
+    RESP_PARSER_ERROR,   /* error: what Redis answers before it closes the connection */
+    RESP_PARSER_FOREIGN  /* HTTP, as a web page would send it: closed without an answer */
 };
 
 /* Zeroed at the beginning of a connection. */
-struct split {
+struct resp_parser {
     char *words; /* packed (sim/net/redis_string.h) */
     uint32_t bytes, room;
     uint32_t wire_bytes; /* of the request as the app wrote it */
@@ -41,7 +41,8 @@ struct split {
 /* Reads on at *at, and goes behind what it took.  What it found is valid until the next call.  A
  * request that is too long becomes one that no server knows, `SET of more than 1 MiB`: so its error
  * comes in its place, also in a transaction. */
-enum split_found split_next(struct split *split, const char **at, const char *end);
-void split_release(struct split *split);
+enum resp_parser_found resp_parser_next(struct resp_parser *split, const char **at,
+                                        const char *end);
+void resp_parser_release(struct resp_parser *split);
 
 #endif

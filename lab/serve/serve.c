@@ -56,7 +56,7 @@ void serve_close(struct serve *serve)
     free(serve);
 }
 
-void serve_hears(struct serve *serve, const struct guest_output *output)
+void serve_hears(struct serve *serve, const struct external_app_output *output)
 {
     lines_hear(serve, output);
 }
@@ -145,7 +145,7 @@ void serve_world_path(char *path, size_t bytes)
 {
     char worlds[PLACE_BYTES] = "worlds";
     struct text to = {path, bytes, 0, false};
-    places_home(SHELF_WORLDS, worlds);
+    content_paths_home(SHELF_WORLDS, worlds);
     text_clear(&to);
     text_printf(&to, "%s/your-redis.lab", worlds);
 }

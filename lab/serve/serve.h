@@ -35,7 +35,7 @@ struct serve *serve_open(struct session *session, const struct serve_options *op
                          struct error *error);
 void serve_close(struct serve *serve); /* apps are disconnected */
 
-void serve_hears(struct serve *serve, const struct guest_output *output);
+void serve_hears(struct serve *serve, const struct external_app_output *output);
 
 int serve_descriptor(const struct serve *serve);
 /* False: the session failed (session_error). */

@@ -8,7 +8,7 @@
 
 /* A connection of an app, by its number. */
 struct line {
-    struct split split;
+    struct resp_parser split;
     uint64_t owed_bytes; /* of requests since all was answered */
     uint64_t ended_ns;   /* since when it says no more; 0 it does */
     uint64_t deaf_ns;    /* since when its other end is gone; 0: it is not */
@@ -71,7 +71,7 @@ void ports_follow(struct serve *serve);
 /* --- lines.c: what apps say and hear -----------------------------------------------------------
  */
 struct sockets_callbacks lines_callbacks(struct serve *serve);
-void lines_hear(struct serve *serve, const struct guest_output *output);
+void lines_hear(struct serve *serve, const struct external_app_output *output);
 void lines_settle(struct serve *serve); /* ends those that waited long enough */
 void lines_reset(struct serve *serve);  /* all: the session went elsewhere */
 void lines_close(struct serve *serve);  /* all: nobody serves them any more */

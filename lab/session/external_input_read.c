@@ -27,7 +27,7 @@
 struct heard_request {
     bool open;
     uint32_t heard, line; /* whose; where it begins */
-    struct tape_input input;
+    struct input_log_input input;
     char *bytes; /* of its words, one behind the other */
     uint32_t *ends;
     uint32_t count, limit, used, room;
@@ -148,12 +148,12 @@ bool heard_end(struct session *session, struct error *error)
     from = 0;
     for (uint32_t i = 0; i < request->count; from = request->ends[i++])
         to = string_pack(to, (struct string){request->bytes + from, request->ends[i] - from});
-    struct guest_input *input = &request->input.input;
+    struct external_app_input *input = &request->input.input;
     input->words = packed;
     input->bytes = bytes;
     if (input->wire_bytes == 0)
         input->wire_bytes = heard_wire_bytes(packed, bytes);
-    bool room = tape_put(&session->heard[request->heard].tape, &request->input);
+    bool room = input_log_put(&session->heard[request->heard].tape, &request->input);
     free(packed);
     return room || is_full(session, request->line, error);
 }
@@ -192,7 +192,7 @@ static bool goes_on(struct session *session, const struct command *command, stru
 
 /* The part's number is known when the world is built. */
 static bool part_read(struct session *session, const struct command *command, unsigned word,
-                      struct guest_input *input, struct error *error)
+                      struct external_app_input *input, struct error *error)
 {
     const char *name = command_word(command, word);
     if (word >= command->count)
@@ -210,16 +210,17 @@ static bool part_read(struct session *session, const struct command *command, un
     return true;
 }
 
-static bool kind_read(const struct command *command, unsigned word, struct guest_input *input,
-                      struct error *error)
+static bool kind_read(const struct command *command, unsigned word,
+                      struct external_app_input *input, struct error *error)
 {
     static const struct {
         const char *name;
-        enum guest_input_kind kind;
-    } kinds[] = {{"opens", GUEST_OPENS},   {"says", GUEST_SAYS},     {"inline", GUEST_SAYS},
-                 {"reads", GUEST_READS},   {"rests", GUEST_RESTS},   {"closes", GUEST_CLOSES},
-                 {"writes", GUEST_WRITES}, {"leaves", GUEST_LEAVES}, {"probes", GUEST_PROBES},
-                 {"pipes", GUEST_PIPES}};
+        enum external_app_input_kind kind;
+    } kinds[] = {{"opens", EXTERNAL_APP_OPENS},   {"says", EXTERNAL_APP_SAYS},
+                 {"inline", EXTERNAL_APP_SAYS},   {"reads", EXTERNAL_APP_READS},
+                 {"rests", EXTERNAL_APP_RESTS},   {"closes", EXTERNAL_APP_CLOSES},
+                 {"writes", EXTERNAL_APP_WRITES}, {"leaves", EXTERNAL_APP_LEAVES},
+                 {"probes", EXTERNAL_APP_PROBES}, {"pipes", EXTERNAL_APP_PIPES}};
     if (word >= command->count)
         return missing(command, error);
     for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
@@ -234,17 +235,17 @@ static bool kind_read(const struct command *command, unsigned word, struct guest
 /* What is said from this word on; *end: the first word behind it, or 0 when the rest are words of a
  * request. */
 static bool input_read(struct session *session, const struct command *command, unsigned word,
-                       struct guest_input *input, unsigned *end, struct error *error)
+                       struct external_app_input *input, unsigned *end, struct error *error)
 {
     const char *first = command_word(command, word);
     uint64_t number = 0;
     if (strcmp(first, "date") == 0) {
-        input->kind = GUEST_DATE;
+        input->kind = EXTERNAL_APP_DATE;
         *end = word + 2;
         return counts(command, word + 1, UINT64_MAX / 2, &input->date_ms, error);
     }
     if (strcmp(first, "serves") == 0) {
-        input->kind = GUEST_SERVES;
+        input->kind = EXTERNAL_APP_SERVES;
         *end = word + 3;
         bool right = part_read(session, command, word + 1, input, error) &&
                      counts(command, word + 2, UINT16_MAX, &number, error);
@@ -255,12 +256,14 @@ static bool input_read(struct session *session, const struct command *command, u
         !kind_read(command, word + 1, input, error))
         return false;
     input->number = (uint32_t)number;
-    *end = input->kind == GUEST_OPENS ? word + 3 : input->kind == GUEST_SAYS ? 0 : word + 2;
-    return input->kind != GUEST_OPENS || part_read(session, command, word + 2, input, error);
+    *end = input->kind == EXTERNAL_APP_OPENS  ? word + 3
+           : input->kind == EXTERNAL_APP_SAYS ? 0
+                                              : word + 2;
+    return input->kind != EXTERNAL_APP_OPENS || part_read(session, command, word + 2, input, error);
 }
 
 static bool request_begin(struct session *session, const struct command *command, unsigned word,
-                          const struct heard *heard, const struct tape_input *input,
+                          const struct heard *heard, const struct input_log_input *input,
                           struct error *error)
 {
     struct heard_request *request = request_of(session);
@@ -295,7 +298,7 @@ bool heard_read(struct session *session, const struct command *command, struct e
 {
     const char *first = command_word(command, 1);
     char name[MARK_NAME_BYTES];
-    struct tape_input input = {0};
+    struct input_log_input input = {0};
     unsigned end = 0;
     if (strcmp(first, "more") == 0 || strcmp(first, "rest") == 0)
         return goes_on(session, command, error);
@@ -317,5 +320,5 @@ bool heard_read(struct session *session, const struct command *command, struct e
     if (command->count > end)
         return error_set(error, ERROR_EXTRA_WORD, (uint16_t)end, command_word(command, end),
                          lab_command_find("heard")->usage);
-    return tape_put(&heard->tape, &input) || is_full(session, command->line, error);
+    return input_log_put(&heard->tape, &input) || is_full(session, command->line, error);
 }

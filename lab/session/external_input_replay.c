@@ -28,7 +28,7 @@ struct heard *heard_new(struct session *session, const char *name)
 void heard_close(struct session *session)
 {
     while (session->heard_count > 0)
-        tape_clear(&session->heard[--session->heard_count].tape);
+        input_log_clear(&session->heard[--session->heard_count].tape);
 }
 
 void heard_unforked(struct session *session)
@@ -37,7 +37,7 @@ void heard_unforked(struct session *session)
         struct heard *heard = &session->heard[i];
         if (heard->named)
             continue; /* of a file, which forks again */
-        tape_clear(&heard->tape);
+        input_log_clear(&heard->tape);
         *heard = session->heard[--session->heard_count];
     }
     heard_moved(session);
@@ -62,12 +62,12 @@ uint64_t heard_inputs(const struct session *session, uint32_t variant)
 static uint64_t heard_so_far(const struct history *history, bool *spoke)
 {
     uint64_t inputs, again = 0;
-    struct tape_reader reader = tape_at(history_tape(history, &inputs), 0);
-    struct tape_input input;
+    struct input_log_reader reader = input_log_at(history_tape(history, &inputs), 0);
+    struct input_log_input input;
     *spoke = false;
-    while (reader.number < inputs && tape_next(&reader, &input)) {
+    while (reader.number < inputs && input_log_next(&reader, &input)) {
         again += input.repeated;
-        *spoke = *spoke || (!input.repeated && input.input.kind == GUEST_OPENS);
+        *spoke = *spoke || (!input.repeated && input.input.kind == EXTERNAL_APP_OPENS);
     }
     return again;
 }
@@ -76,9 +76,9 @@ static void place(const struct variant *variant, struct heard *heard)
 {
     bool spoke;
     uint64_t again = heard_so_far(variant->history, &spoke);
-    uint64_t passed = tape_before(&heard->tape, variant->world->now_ns);
-    heard->reader = tape_at(&heard->tape, again > passed ? again : passed);
-    heard->comes = !spoke && tape_next(&heard->reader, &heard->next);
+    uint64_t passed = input_log_before(&heard->tape, variant->world->now_ns);
+    heard->reader = input_log_at(&heard->tape, again > passed ? again : passed);
+    heard->comes = !spoke && input_log_next(&heard->reader, &heard->next);
     heard->placed = true;
 }
 
@@ -109,10 +109,10 @@ bool shared_deed(struct session *session, uint32_t variant, struct shared_deed *
 }
 
 static bool part_find(struct session *session, uint32_t variant, const struct heard *heard,
-                      struct guest_input *input)
+                      struct external_app_input *input)
 {
     struct error error;
-    if (!heard->named || (input->kind != GUEST_OPENS && input->kind != GUEST_SERVES))
+    if (!heard->named || (input->kind != EXTERNAL_APP_OPENS && input->kind != EXTERNAL_APP_SERVES))
         return true;
     const struct heard_part *part = &session->heard_parts[input->to];
     const struct command place = {.line = part->line};
@@ -127,7 +127,7 @@ static bool part_find(struct session *session, uint32_t variant, const struct he
 bool heard_repeat(struct session *session, uint32_t variant, struct heard *heard)
 {
     struct variant *of = &session->variants[variant];
-    struct guest_input input = heard->next.input;
+    struct external_app_input input = heard->next.input;
     struct error error;
     bool done;
     if (!part_find(session, variant, heard, &input))
@@ -138,7 +138,7 @@ bool heard_repeat(struct session *session, uint32_t variant, struct heard *heard
         session_fail(session, &(struct command){0}, &error);
         return false;
     }
-    heard->comes = tape_next(&heard->reader, &heard->next);
+    heard->comes = input_log_next(&heard->reader, &heard->next);
     return true;
 }
 
@@ -151,10 +151,10 @@ void heard_kept(struct session *session, const char *name)
     if (before == NULL) {
         kept->name[0] = '\0';
     } else {
-        tape_cut(&before->tape, heard_so_far(session->base_history, &spoke));
-        if (!tape_join(&before->tape, &kept->tape))
+        input_log_cut(&before->tape, heard_so_far(session->base_history, &spoke));
+        if (!input_log_join(&before->tape, &kept->tape))
             abort(); /* a row of pointers */
-        tape_clear(&kept->tape);
+        input_log_clear(&kept->tape);
         *kept = session->heard[--session->heard_count];
     }
     heard_moved(session);

@@ -19,24 +19,24 @@ static bool is_of_guest(const struct session *session, uint32_t i)
            strcmp(command_word(command, 1), "guest") == 0;
 }
 
-static void lines_copy(struct typed *typed, const struct session *session, uint32_t from,
+static void lines_copy(struct input_history *typed, const struct session *session, uint32_t from,
                        uint32_t to)
 {
     typed->count = 0;
     typed->lines = xcalloc(to - from + 1, sizeof *typed->lines);
     for (uint32_t i = from; i < to; i++) {
         const struct shared_action *action = &session->typed[i];
-        struct typed_line *line = &typed->lines[typed->count++];
-        *line = (struct typed_line){.command = action->command,
-                                    .joins = action->joins,
-                                    .repeated = action->repeated,
-                                    .of_guest = is_of_guest(session, i)};
+        struct input_history_line *line = &typed->lines[typed->count++];
+        *line = (struct input_history_line){.command = action->command,
+                                            .joins = action->joins,
+                                            .repeated = action->repeated,
+                                            .of_guest = is_of_guest(session, i)};
         memcpy(line->variant, action->name, sizeof line->variant);
     }
 }
 
 /* `variant b set cache save=""` types a command for b alone. */
-static void fork_unwrap(struct typed_line *line)
+static void fork_unwrap(struct input_history_line *line)
 {
     struct command fork = line->command;
     if (strcmp(command_word(&fork, 0), "variant") != 0 || fork.count < 3)
@@ -45,7 +45,7 @@ static void fork_unwrap(struct typed_line *line)
     command_tail(&line->command, &fork, 2);
 }
 
-void typed_take(struct typed *typed, struct session *session)
+void input_history_take(struct input_history *typed, struct session *session)
 {
     if (session->ahead)
         snapshot_restore(session, session->ahead);
@@ -55,13 +55,13 @@ void typed_take(struct typed *typed, struct session *session)
         fork_unwrap(&typed->lines[i]);
 }
 
-void typed_release(struct typed *typed)
+void input_history_release(struct input_history *typed)
 {
     free(typed->lines);
-    *typed = (struct typed){0};
+    *typed = (struct input_history){0};
 }
 
-bool typed_is_for(const struct typed_line *line, const char *variant)
+bool input_history_is_for(const struct input_history_line *line, const char *variant)
 {
     return !line->variant[0] || strcmp(line->variant, variant) == 0;
 }
@@ -72,13 +72,13 @@ uint32_t typed_count(struct session *session)
     return session->typed_count;
 }
 
-void typed_join(struct session *session, uint32_t first)
+void input_history_join(struct session *session, uint32_t first)
 {
     for (uint32_t i = first + 1; i < session->typed_count; i++)
         session->typed[i].joins = true;
 }
 
-static void line_again(struct session *session, const struct typed_line *line)
+static void line_again(struct session *session, const struct input_history_line *line)
 {
     struct error error;
     uint32_t before = session->typed_count;
@@ -100,9 +100,9 @@ static void key_add(struct text *what, const struct session *session, uint32_t f
         }
 }
 
-bool typed_undo(struct session *session, struct text *what)
+bool input_history_undo(struct session *session, struct text *what)
 {
-    struct typed same;
+    struct input_history same;
     uint32_t first = typed_count(session), floor = session->floor_typed;
     if (first <= floor || session->typed[--first].repeated || is_of_guest(session, first))
         return false;
@@ -123,7 +123,7 @@ bool typed_undo(struct session *session, struct text *what)
         session_advance(session, time_ns, 0);
     for (uint32_t i = 0; went && i < same.count; i++)
         line_again(session, &same.lines[i]);
-    typed_release(&same);
+    input_history_release(&same);
     return went;
 }
 

@@ -7,7 +7,7 @@
 #include "sim/net/external_ports.h"
 #include "sim/client/external_app.h"
 
-static bool put(struct session *session, const struct guest_input *input)
+static bool put(struct session *session, const struct external_app_input *input)
 {
     bool done = false, in_first = false;
     const struct history *history = session->variants[0].history;
@@ -22,7 +22,7 @@ static bool put(struct session *session, const struct guest_input *input)
 
 /* --- what its machine offers ------------------------------------------------------------------ */
 
-static void port_note(struct app *app, const struct guest_input *input)
+static void port_note(struct app *app, const struct external_app_input *input)
 {
     uint32_t i = 0;
     while (i < app->port_count && app->ports[i].to != input->to)
@@ -37,7 +37,7 @@ static void port_note(struct app *app, const struct guest_input *input)
 static void offers_put(struct session *session)
 {
     const struct app *app = &session->app;
-    struct guest_input date = {.kind = GUEST_DATE, .date_ms = app->date_ms};
+    struct external_app_input date = {.kind = EXTERNAL_APP_DATE, .date_ms = app->date_ms};
     if (app->date_ms != 0)
         put(session, &date);
     for (uint32_t i = 0; i < app->port_count; i++)
@@ -52,7 +52,8 @@ void app_moved(struct session *session)
     heard_moved(session);
     for (uint32_t i = 0; i < session->variant_count; i++)
         for (uint32_t k = 0; k < app->port_count; k++)
-            served_put(session->variants[i].world, app->ports[k].to, (uint16_t)app->ports[k].port);
+            external_ports_put(session->variants[i].world, app->ports[k].to,
+                               (uint16_t)app->ports[k].port);
 }
 
 /* --- its connections -------------------------------------------------------------------------- */
@@ -62,19 +63,19 @@ static void others_close(struct session *session)
 {
     for (uint32_t i = 0; i < session->variant_count; i++) {
         struct variant *variant = &session->variants[i];
-        struct guest_input closes = {.kind = GUEST_LEAVES};
+        struct external_app_input closes = {.kind = EXTERNAL_APP_LEAVES};
         bool done;
-        while ((closes.number = guest_connection(variant->world, closes.number)) != 0)
+        while ((closes.number = external_app_connection(variant->world, closes.number)) != 0)
             history_input(variant->history, variant->world, &closes, false, &done);
     }
 }
 
-static bool is_offer(const struct guest_input *input)
+static bool is_offer(const struct external_app_input *input)
 {
-    return input->kind == GUEST_SERVES || input->kind == GUEST_DATE;
+    return input->kind == EXTERNAL_APP_SERVES || input->kind == EXTERNAL_APP_DATE;
 }
 
-static bool app_begin(struct session *session, const struct guest_input *input)
+static bool app_begin(struct session *session, const struct external_app_input *input)
 {
     struct error error;
     bool korean = session->options.language == LANGUAGE_KO, parts = session->ahead != NULL;
@@ -92,7 +93,7 @@ static bool app_begin(struct session *session, const struct guest_input *input)
     return true;
 }
 
-bool session_input(struct session *session, const struct guest_input *input)
+bool session_input(struct session *session, const struct external_app_input *input)
 {
     struct app *app = &session->app;
     if (!session->floor && session_build(session) == SESSION_FAILED)
@@ -100,13 +101,13 @@ bool session_input(struct session *session, const struct guest_input *input)
     if (session->fork_open && !session_set_floor(session))
         return false;
     if (is_offer(input)) {
-        if (input->kind == GUEST_SERVES)
+        if (input->kind == EXTERNAL_APP_SERVES)
             port_note(app, input);
         else
             app->date_ms = input->date_ms;
         return session->ahead || put(session, input);
     }
-    if (!app->connected && (input->kind != GUEST_OPENS || !app_begin(session, input)))
+    if (!app->connected && (input->kind != EXTERNAL_APP_OPENS || !app_begin(session, input)))
         return false;
     return put(session, input);
 }
@@ -114,7 +115,8 @@ bool session_input(struct session *session, const struct guest_input *input)
 bool session_input_full(const struct session *session, struct error *error)
 {
     char most[24];
-    uint64_t bytes = session->options.tape_bytes ? session->options.tape_bytes : TAPE_BYTES_MOST;
+    uint64_t bytes =
+        session->options.tape_bytes ? session->options.tape_bytes : INPUT_LOG_BYTES_MOST;
     value_add_exact(&TEXT(most), bytes, UNIT_SIZE, NULL);
     if (session->app.full)
         error_set(error, ERROR_TAPE_FULL, 0, most);

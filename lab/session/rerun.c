@@ -83,7 +83,7 @@ static bool changes_try(struct session *session, const struct change *changes, u
 struct past {
     struct shared_action *actions;
     uint32_t count, limit;
-    struct tape tape;
+    struct input_log tape;
     uint64_t end_ns;
 };
 
@@ -97,10 +97,10 @@ static void past_add(struct past *past, const struct shared_action *action)
 static void past_take(struct session *session, struct past *past)
 {
     uint64_t inputs;
-    const struct tape *tape = history_tape(session->variants[0].history, &inputs);
+    const struct input_log *tape = history_tape(session->variants[0].history, &inputs);
     past->end_ns = session_now(session);
     past->tape.memory = tape->memory;
-    if (!tape_share(&past->tape, tape, inputs))
+    if (!input_log_share(&past->tape, tape, inputs))
         abort(); /* a row of pointers */
     for (uint32_t i = session->floor_typed; i < session->typed_count; i++)
         past_add(past, &session->typed[i]);
@@ -114,12 +114,12 @@ static bool past_give(struct session *session, const struct past *past, const ch
 {
     struct heard *heard = heard_find(session, name);
     if (heard)
-        tape_clear(&heard->tape);
+        input_log_clear(&heard->tape);
     else if (!(heard = heard_new(session, name)))
         return error_set(error, ERROR_TOO_MANY_VARIANTS, 0, "8");
     heard->tape.memory = past->tape.memory;
     heard->named = false;
-    if (!tape_share(&heard->tape, &past->tape, past->tape.count))
+    if (!input_log_share(&heard->tape, &past->tape, past->tape.count))
         abort();
     for (uint32_t i = 0; i < past->count; i++) {
         session->actions = array_grow(session->actions, session->action_count,
@@ -219,7 +219,7 @@ bool again_begin(struct session *session, struct call *call)
     past_take(session, &past);
     bool done = begin_anew(session, call, changes, count, &past);
     session->fork.connected = done && connected;
-    tape_clear(&past.tape);
+    input_log_clear(&past.tape);
     free(past.actions);
     return done;
 }

@@ -34,7 +34,7 @@ static struct session *open_expanded_script(const char *script, size_t bytes,
     if (options->file) /* the caller's may be gone when `share` asks for it */
         session->options.file = memcpy(session->script + bytes + 1, options->file, file_bytes);
     session->next_sample_ns = options->sample_ns;
-    session->heard_memory.most = options->tape_bytes ? options->tape_bytes : TAPE_BYTES_MOST;
+    session->heard_memory.most = options->tape_bytes ? options->tape_bytes : INPUT_LOG_BYTES_MOST;
     if (!lines_read(session, session->script, bytes, error) ||
         !session_first_world(session, error)) {
         if (!error->column && session->failed_command.count)

@@ -80,7 +80,7 @@ struct session_output {
     /* What an app outside hears (sim/client/external_app.h): of the first variant only, never of a
      * replay.
      */
-    void (*guest)(void *user, struct world *world, const struct guest_output *output);
+    void (*guest)(void *user, struct world *world, const struct external_app_output *output);
     void (*closed)(void *user, int variant); /* it is gone; those behind it have moved up by one */
     void (*sample)(void *user, struct session *session); /* each sample_ns of simulated time */
     /* `spof` has done so many of its runs; `of` is 0 while it does not know how many there are.
@@ -202,10 +202,10 @@ bool session_command(struct session *session, const struct command *command, str
  * (session_input_full).
  *
  * An app cannot go back in time: when the session does, its connections are gone from the worlds
- * and what comes over them is nothing (false).  Its first new GUEST_OPENS goes on from there, and
- * leaves what was ahead as a command does.  GUEST_SERVES and GUEST_DATE count from the next
- * GUEST_OPENS on, whatever is gone back to. */
-bool session_input(struct session *session, const struct guest_input *input);
+ * and what comes over them is nothing (false).  Its first new EXTERNAL_APP_OPENS goes on from
+ * there, and leaves what was ahead as a command does.  EXTERNAL_APP_SERVES and EXTERNAL_APP_DATE
+ * count from the next EXTERNAL_APP_OPENS on, whatever is gone back to. */
+bool session_input(struct session *session, const struct external_app_input *input);
 bool session_input_full(const struct session *session, struct error *error);
 /* False: the session went elsewhere, and real connections are to be reset. */
 bool session_connected(const struct session *session);

@@ -76,12 +76,12 @@ struct shared_action {
 /* What an app said to one variant in a shared run: the variant hears it again. */
 struct heard {
     char name[MARK_NAME_BYTES]; /* "" before a fork */
-    struct tape tape;
+    struct input_log tape;
     bool named;  /* its parts are numbers of session->heard_parts, not of the world */
     bool placed; /* what follows is known for the place at which the world stands */
     bool comes;  /* there is a next one */
-    struct tape_input next;
-    struct tape_reader reader; /* behind it */
+    struct input_log_input next;
+    struct input_log_reader reader; /* behind it */
 };
 #define HEARD_MAX (VARIANTS_MAX + 1)
 
@@ -152,7 +152,7 @@ struct app {
     bool connected; /* its connections are in the worlds */
     bool full;      /* what it says cannot be kept any more */
     bool served;    /* apps wait for answers at real ports */
-    struct guest_input ports[PORTS_MAX];
+    struct external_app_input ports[PORTS_MAX];
     uint32_t port_count;
     uint64_t date_ms;
 };
@@ -224,7 +224,7 @@ struct session {
     uint32_t action_count, action_limit;
     struct heard heard[HEARD_MAX]; /* to come, of a shared run */
     uint32_t heard_count;
-    struct tape_memory heard_memory;
+    struct input_log_memory heard_memory;
     struct values *hiding; /* while it is shared without the app's data */
     bool hides_values;     /* what is heard has none of them */
     struct heard_part *heard_parts;

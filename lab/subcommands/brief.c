@@ -282,7 +282,7 @@ static int not_found(const char *word, enum language language)
     uint32_t count;
     char line[LINE_BYTES] = "";
     struct text text = TEXT(line);
-    struct content *places = places_list(SHELF_BRIEFS, &count);
+    struct content *places = content_paths_list(SHELF_BRIEFS, &count);
     for (uint32_t i = 0; i < count; i++)
         nearest_try(word, strrchr(places[i].path, '/') + 1, &best, &distance);
     TEXT_TEMPLATE(&text,
@@ -295,7 +295,7 @@ static int not_found(const char *word, enum language language)
         best);
     language_clean(&text, 0);
     fprintf(stderr, "outage: %s\n", line);
-    places_free(places, count);
+    content_paths_free(places, count);
     return STATUS_WRONG;
 }
 

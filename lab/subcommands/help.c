@@ -115,7 +115,7 @@ int help_report_unknown(char **argv, enum language language)
     if (subcommand)
         error_set(&error, ERROR_UNKNOWN_COMMAND, 0, word, subcommand);
     else
-        free(places_world(word, &error));
+        free(content_paths_world(word, &error));
     join_query_words(&TEXT_CLEARED(query), argv);
     bool is_term = !strpbrk(query, "/.");
     /* The subject of a lesson is no typo: `rdb` does not mean `run`. */

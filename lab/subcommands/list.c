@@ -71,7 +71,7 @@ static void put_place(enum shelf shelf, const struct content *place, enum list_s
     place_word(place->path, &TEXT(name));
     if (style == LIST_UNIQUE_NAMES) {
         bool is_subcommand = !place->number && manual_find(name);
-        places_append_unique_name(&TEXT_CLEARED(name), shelf, place->path, is_subcommand);
+        content_paths_append_unique_name(&TEXT_CLEARED(name), shelf, place->path, is_subcommand);
         put_column(kinds[shelf][language], KIND_CELLS);
     }
     bool is_wide = style == LIST_UNIQUE_NAMES && shelf == SHELF_EXPERIMENTS;
@@ -83,20 +83,20 @@ static void put_place(enum shelf shelf, const struct content *place, enum list_s
 void list_shelf(enum shelf shelf, enum list_style style, enum language language)
 {
     uint32_t count;
-    struct content *places = places_list(shelf, &count);
+    struct content *places = content_paths_list(shelf, &count);
     if (shelf_has_files(shelf))
-        places_order(shelf, places, count, NULL);
+        content_paths_order(shelf, places, count, NULL);
     for (uint32_t i = 0; i < count; i++)
         put_place(shelf, &places[i], style, language);
-    places_free(places, count);
+    content_paths_free(places, count);
 }
 
 static void put_chapters(enum language language)
 {
     static struct book book;
     uint32_t count;
-    struct content *lessons = places_list(SHELF_LESSONS, &count);
-    places_book(lessons, count, &book);
+    struct content *lessons = content_paths_list(SHELF_LESSONS, &count);
+    content_paths_book(lessons, count, &book);
     puts(book.count ? book.title[language]
                     : tr(language, "These lessons have no list of chapters.",
                          "이 강의들에는 장 목록이 없습니다."));
@@ -107,7 +107,7 @@ static void put_chapters(enum language language)
         for (uint32_t i = 0; i < chapter->count; i++)
             put_place(SHELF_LESSONS, &lessons[chapter->lessons[i]], LIST_UNIQUE_NAMES, language);
     }
-    places_free(lessons, count);
+    content_paths_free(lessons, count);
 }
 
 int list_command(int argc, char **argv, enum language language)

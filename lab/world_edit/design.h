@@ -1,6 +1,6 @@
 /*
  * Building a design: its clients are given, so an addition brings none, and each machine has a
- * price.  A design is a text, and these plans are folded into it (recipe_fold).
+ * price.  A design is a text, and these plans are folded into it (world_writer_fold).
  */
 #ifndef LAB_WORLD_EDIT_DESIGN_H
 #define LAB_WORLD_EDIT_DESIGN_H

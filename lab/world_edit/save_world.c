@@ -18,7 +18,7 @@ static bool path_of(const char *name, char path[PLACE_BYTES])
     char data[PLACE_BYTES];
     struct text text = {path, PLACE_BYTES, 0, false};
     text_clear(&text);
-    if (!places_user_data(data))
+    if (!content_paths_user_data(data))
         return false;
     TEXT_TEMPLATE(&text, "{0}/{1}/{2}" SUFFIX, data, shelf_folders[SHELF_WORLDS], name);
     return !text.cut;
@@ -66,7 +66,7 @@ static bool is_name(const char *name)
 
 static bool is_taken(const char *name)
 {
-    char path[PLACE_BYTES], *known = places_named(SHELF_WORLDS, name);
+    char path[PLACE_BYTES], *known = content_paths_named(SHELF_WORLDS, name);
     bool taken = known || (path_of(name, path) && access(path, F_OK) == 0);
     free(known);
     return taken;

@@ -22,7 +22,7 @@ struct entry {
     enum writing writing;
 };
 
-struct recipe {
+struct world_writer {
     struct entry *entries;
     uint32_t count, limit;
     FILE *out, *late; /* late: what waits until all parts are there */
@@ -38,7 +38,7 @@ bool command_builds(const struct command *command)
     return command_effect(command) == EFFECT_BUILD;
 }
 
-static struct entry *entry_named(const struct recipe *recipe, const char *name)
+static struct entry *entry_named(const struct world_writer *recipe, const char *name)
 {
     for (uint32_t i = recipe->count; i-- > 0;) {
         struct entry *entry = &recipe->entries[i];
@@ -124,7 +124,7 @@ static bool pairs_merge(struct entry *entry, const struct command *pairs)
 
 /* --- folding ---------------------------------------------------------------------------------- */
 
-static struct entry *entry_new(struct recipe *recipe, const struct command *command)
+static struct entry *entry_new(struct world_writer *recipe, const struct command *command)
 {
     recipe->entries =
         array_grow(recipe->entries, recipe->count, &recipe->limit, sizeof *recipe->entries);
@@ -132,7 +132,7 @@ static struct entry *entry_new(struct recipe *recipe, const struct command *comm
     return &recipe->entries[recipe->count++];
 }
 
-static void part_fold(struct recipe *recipe, const struct command *command)
+static void part_fold(struct world_writer *recipe, const struct command *command)
 {
     bool added = is(command, "add"), alert = is(command, "alert");
     unsigned name = added ? 2 : 1;
@@ -150,7 +150,7 @@ static void part_fold(struct recipe *recipe, const struct command *command)
 
 /* `set NAME key=value ...` or `set NAME.key=value ...`; false: it is about a link or the network.
  */
-static bool set_fold(struct recipe *recipe, const struct command *command)
+static bool set_fold(struct world_writer *recipe, const struct command *command)
 {
     char name[NAME_BYTES];
     struct command pairs = {0};
@@ -180,7 +180,7 @@ static bool mentions(const struct command *command, const char *name)
 }
 
 /* Links and schedules that name it go with it. */
-static void remove_fold(struct recipe *recipe, const struct command *command)
+static void remove_fold(struct world_writer *recipe, const struct command *command)
 {
     const char *name = command_word(command, 1);
     struct entry *part = entry_named(recipe, name);
@@ -198,7 +198,7 @@ static void remove_fold(struct recipe *recipe, const struct command *command)
     }
 }
 
-static void fold(struct recipe *recipe, const struct command *command)
+static void fold(struct world_writer *recipe, const struct command *command)
 {
     const struct entry *named = entry_named(recipe, command_word(command, 1));
     if (is(command, "machine,add,alert") || (is(command, "route") && (!named || named->gone)))
@@ -218,11 +218,11 @@ static void line_write(FILE *out, const struct command *command)
     fprintf(out, "%s\n", line);
 }
 
-static void entry_write(struct recipe *recipe, struct entry *entry);
+static void entry_write(struct world_writer *recipe, struct entry *entry);
 
 /* Writes the parts of a list first.  False: one of them waits for the part that asks.  A step of
  * a route never calls a client, so with `of_route` such a name is only one of its variables. */
-static bool list_write(struct recipe *recipe, const char *list, bool of_route)
+static bool list_write(struct world_writer *recipe, const char *list, bool of_route)
 {
     char name[NAME_BYTES];
     bool there = true;
@@ -251,7 +251,7 @@ static bool is_naming(const struct entry *entry, const char *pair)
 }
 
 /* Writes the components that a route's steps name.  False: one of them is still waiting. */
-static bool targets_write(struct recipe *recipe, struct entry *entry)
+static bool targets_write(struct world_writer *recipe, struct entry *entry)
 {
     unsigned name = entry->name;
     bool there = true;
@@ -262,7 +262,7 @@ static bool targets_write(struct recipe *recipe, struct entry *entry)
     return there;
 }
 
-static void entry_write(struct recipe *recipe, struct entry *entry)
+static void entry_write(struct world_writer *recipe, struct entry *entry)
 {
     const struct command *command = &entry->command;
     if (entry->writing != UNWRITTEN || (is(command, "route,edit") && !targets_write(recipe, entry)))
@@ -288,7 +288,7 @@ static void entry_write(struct recipe *recipe, struct entry *entry)
     entry->writing = WRITTEN;
 }
 
-static void entries_write(struct recipe *recipe, const char *verbs_list)
+static void entries_write(struct world_writer *recipe, const char *verbs_list)
 {
     for (uint32_t i = 0; i < recipe->count; i++)
         if (!recipe->entries[i].gone &&
@@ -296,7 +296,7 @@ static void entries_write(struct recipe *recipe, const char *verbs_list)
             entry_write(recipe, &recipe->entries[i]);
 }
 
-static void gone_write(const struct recipe *recipe, const char *verb)
+static void gone_write(const struct world_writer *recipe, const char *verb)
 {
     for (uint32_t i = 0; i < recipe->count; i++) {
         const struct entry *entry = &recipe->entries[i];
@@ -305,7 +305,7 @@ static void gone_write(const struct recipe *recipe, const char *verb)
     }
 }
 
-static void watched_write(const struct recipe *recipe, const struct session *session)
+static void watched_write(const struct world_writer *recipe, const struct session *session)
 {
     enum { EACH_LINE = 8 };
     unsigned count = 0;
@@ -329,7 +329,7 @@ static void watched_write(const struct recipe *recipe, const struct session *ses
 }
 
 /* A variant's change can be several commands, joined with `&&`. */
-static void chain_fold(struct recipe *recipe, const struct command *line)
+static void chain_fold(struct world_writer *recipe, const struct command *line)
 {
     struct command part;
     for (struct command_chain chain = {.line = line}; command_chain_next(&chain, &part);)
@@ -337,28 +337,29 @@ static void chain_fold(struct recipe *recipe, const struct command *line)
             fold(recipe, &part);
 }
 
-static void session_fold(struct recipe *recipe, struct session *session, uint32_t variant, bool own)
+static void session_fold(struct world_writer *recipe, struct session *session, uint32_t variant,
+                         bool own)
 {
     const char *name = session_variant(session, variant)->name;
     struct command command;
-    struct typed typed;
+    struct input_history typed;
     bool building;
     for (uint32_t i = 0; session_file_line(session, variant, i, &command, &building); i++)
         if (building && is(&command, "at,after,every,ramp,tell"))
             fold(recipe, &command);
         else
             chain_fold(recipe, &command);
-    typed_take(&typed, session);
+    input_history_take(&typed, session);
     for (uint32_t i = 0; i < typed.count; i++) {
-        const struct typed_line *line = &typed.lines[i];
-        if (!line->of_guest && typed_is_for(line, name) && (own || line->repeated))
+        const struct input_history_line *line = &typed.lines[i];
+        if (!line->of_guest && input_history_is_for(line, name) && (own || line->repeated))
             chain_fold(recipe, &line->command);
     }
-    typed_release(&typed);
+    input_history_release(&typed);
 }
 
 /* Frees its entries.  `session` may be NULL. */
-static char *recipe_text(struct recipe *recipe, const struct session *session)
+static char *world_writer_text(struct world_writer *recipe, const struct session *session)
 {
     char *text = NULL, *late = NULL;
     size_t bytes, late_bytes;
@@ -382,14 +383,14 @@ static char *recipe_text(struct recipe *recipe, const struct session *session)
     return text;
 }
 
-char *recipe_write(struct session *session, uint32_t variant, bool own)
+char *world_writer_write(struct session *session, uint32_t variant, bool own)
 {
-    struct recipe recipe = {0};
+    struct world_writer recipe = {0};
     session_fold(&recipe, session, variant, own);
-    return recipe_text(&recipe, session);
+    return world_writer_text(&recipe, session);
 }
 
-static void lines_fold(struct recipe *recipe, const char *lines)
+static void lines_fold(struct world_writer *recipe, const char *lines)
 {
     struct script_line line;
     for (struct script_cursor cursor = {.rest = lines}; script_next(&cursor, &line);)
@@ -397,29 +398,30 @@ static void lines_fold(struct recipe *recipe, const char *lines)
             fold(recipe, &line.whole);
 }
 
-char *recipe_fold(const char *script, const char *more)
+char *world_writer_fold(const char *script, const char *more)
 {
-    struct recipe recipe = {0};
+    struct world_writer recipe = {0};
     lines_fold(&recipe, script);
     lines_fold(&recipe, more);
-    return recipe_text(&recipe, NULL);
+    return world_writer_text(&recipe, NULL);
 }
 
 /* --- from the start again --------------------------------------------------------------------- */
 
-bool recipe_again(struct session *session, const struct typed *typed, const char *variant)
+bool world_writer_again(struct session *session, const struct input_history *typed,
+                        const char *variant)
 {
     bool same_key = false; /* as the last line that was done again */
     uint32_t first = 0;
     for (uint32_t i = 0; i < typed->count; i++) {
-        const struct typed_line *line = &typed->lines[i];
+        const struct input_history_line *line = &typed->lines[i];
         char words[2 * COMMAND_BYTES] = "";
         struct text text = TEXT(words);
         struct error error;
         bool forked = session_forked(session);
         same_key = same_key && line->joins;
         if (line->repeated || line->of_guest || !command_builds(&line->command) ||
-            (!forked && !typed_is_for(line, variant)))
+            (!forked && !input_history_is_for(line, variant)))
             continue;
         if (forked && line->variant[0])
             text_printf(&text, "%s: ", line->variant);
@@ -427,7 +429,7 @@ bool recipe_again(struct session *session, const struct typed *typed, const char
         first = same_key ? first : typed_count(session);
         if (!session_line(session, words, &error))
             return false;
-        typed_join(session, first);
+        input_history_join(session, first);
         same_key = true;
     }
     return true;

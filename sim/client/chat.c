@@ -91,7 +91,7 @@ void chat_due(struct world *world, uint32_t id, uint32_t number)
                .who = who}};
     c->crowd.messages++;
     deliveries_sent(world, id, room.count);
-    tenths_add(&c->crowd.expected, world->now_ns, room.count);
+    rate_window_add(&c->crowd.expected, world->now_ns, room.count);
     if (room.first == 1)
         sight_said(world, host, seat, text.ws.number);
     trace(world, host, TRACE_MESSAGE_SENT, text.ws.number, seat);
@@ -122,7 +122,7 @@ static void delivered(struct world *world, uint32_t id, uint32_t number,
     uint32_t host = seat_host(world, id),
              seat = host == id ? number : seat_number(world, id, number);
     struct followed *said = &client_of(world, host)->crowd.followed;
-    if (message->ws.number == said->number && seat <= SIGHT_SEATS)
+    if (message->ws.number == said->number && seat <= USER_VIEW_SEATS)
         said->got |= (uint64_t)1 << (seat - 1);
     trace(world, host, TRACE_MESSAGE_DELIVERED, message->ws.number, seat);
     if (world->history == 0 || history_receive_live(world, host, message->ws.who.number, message))

@@ -72,7 +72,7 @@ static void client_init(struct world *world, uint32_t id)
     struct client *c = client_of(world, id);
     const char *name = component_at(world, id)->name;
     pools_init(world, id, CLIENT_POOL, CLIENT_CONNECT_TIMEOUT, CLIENT_EVENT_POOL);
-    cures_init(world, id, CLIENT_CURE, CLIENT_RETRY, CLIENT_EVENT_CURE);
+    mitigations_init(world, id, CLIENT_CURE, CLIENT_RETRY, CLIENT_EVENT_CURE);
     c->arrivals = stream_of(world->seed, name, "arrivals");
     c->keys = stream_of(world->seed, name, "keys");
     c->workload.routes = stream_of(world->seed, name, "routes");
@@ -87,7 +87,7 @@ static void client_init(struct world *world, uint32_t id)
 static void client_begin(struct world *world, uint32_t id)
 {
     struct client *c = client_of(world, id);
-    cures_start(world, id);
+    mitigations_start(world, id);
     c->nowhere = client_has_nowhere(world, id);
     if (c->nowhere != 0) { /* it has not run yet: client_check lets nobody take `to` away */
         client_resolve_connections(world, id);
@@ -122,7 +122,7 @@ static void client_gone(struct world *world, uint32_t id)
     recovery_end(world, id);
     produce_forget(world, id);
     request_end_all(world, id);
-    cures_gone(world, id);
+    mitigations_gone(world, id);
     pool_forget(world, id);
     people_forget(world, id);
     pools_gone(world, id);
@@ -130,7 +130,7 @@ static void client_gone(struct world *world, uint32_t id)
     quic_process_ended(world, id);
     cpu_cancel_all(world, id);
     memory_give_all(world, id);
-    dark_follow(world, id);
+    outage_seconds_follow(world, id);
 }
 
 static void client_freeze(struct world *world, uint32_t id)
@@ -161,7 +161,7 @@ static inline void client_settle(struct world *world, uint32_t id)
 {
     const struct client *c = client_of(world, id);
     if (c->asking.direct)
-        direct_settle(world, id);
+        fast_path_settle(world, id);
     else if (!c->is_crowd)
         pool_settle(world, id);
 }
@@ -175,7 +175,7 @@ static void client_signal(struct world *world, uint32_t id, enum signal signal)
     if (signal == SIGNAL_CONT)
         client_of(world, id)->state = CLIENT_RUNNING;
     process_signal(world, id, signal, &process);
-    dark_follow(world, id);
+    outage_seconds_follow(world, id);
     client_settle(world, id);
 }
 
@@ -216,7 +216,7 @@ static void client_event(struct world *world, uint32_t id, const struct event *e
         pools_event(world, id, event);
         break;
     case CLIENT_EVENT_CURE:
-        cures_event(world, id, event);
+        mitigations_event(world, id, event);
         break;
     case CLIENT_EVENT_RESEND:
         recovery_timeout(world, id, event->payload.u32[0]);
@@ -241,7 +241,7 @@ static void client_socket(struct world *world, uint32_t id, uint32_t connection,
     }
     if (!c->asking.direct || what != SOCKET_READABLE)
         pool_socket(world, id, connection, what);
-    else if (direct_readable(world, id, connection))
+    else if (fast_path_readable(world, id, connection))
         return;
     client_settle(world, id);
 }
@@ -279,7 +279,7 @@ static void client_turn(struct world *world, uint32_t id)
 static void client_changed(struct world *world, uint32_t id, unsigned parameter)
 {
     struct client *c = client_of(world, id);
-    cures_changed(world, id, parameter);
+    mitigations_changed(world, id, parameter);
     asking_read(world, id);
     if (parameter == CLIENT_TO || parameter == CLIENT_VIA)
         ledger_left(world, id);
@@ -371,7 +371,7 @@ static unsigned client_asks(const struct world *world, uint32_t id)
 
 static const char *client_metric_named(unsigned metric)
 {
-    return client_metrics[metric].read == cure_read_state ? BREAKER_STATES : NULL;
+    return client_metrics[metric].read == mitigation_read_state ? BREAKER_STATES : NULL;
 }
 
 /* Of connections that stay nothing is acked: then the next rows stand for them. */
@@ -393,7 +393,7 @@ static void client_removed(struct world *world, uint32_t id)
     histogram_release(&world->region, &c->crowd.connect_times);
     deliveries_forget(world, id);
     recent_release(world, &c->recent);
-    cures_removed(world, id);
+    mitigations_removed(world, id);
     pools_removed(world, id);
 }
 
@@ -457,5 +457,5 @@ const struct kind client_kind = {
     .removed = client_removed,
     .leads_to = client_leads_to,
     .is_connected = seat_is_open,
-    .is_dark = dark_now,
+    .is_dark = outage_seconds_now,
 };

@@ -83,8 +83,8 @@ enum client_parameter {
     CLIENT_METHOD,                               /* 1: POST */
     CLIENT_PEOPLE,                               /* 0: none */
     CLIENT_POOL,                                 /* enum pool_parameter */
-    CLIENT_CURE = CLIENT_POOL + POOL_PARAMETERS, /* enum cure_parameter */
-    CLIENT_ROUTE = CLIENT_CURE + CURE_PARAMETERS,
+    CLIENT_CURE = CLIENT_POOL + POOL_PARAMETERS, /* enum mitigation_parameter */
+    CLIENT_ROUTE = CLIENT_CURE + MITIGATION_PARAMETERS,
     CLIENT_SKEW,
     CLIENT_KEY_OFFSET,
     CLIENT_DISPOSABLE,
@@ -237,7 +237,7 @@ struct client {
     struct row_list connecting;
     struct target first;
     struct recent recent;
-    struct dark dark;
+    struct outage_seconds dark;
     struct stream arrivals, keys;
     struct histogram latency;
 

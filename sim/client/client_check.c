@@ -31,10 +31,12 @@ static bool http_check(const uint64_t *values, struct error *error)
 static bool cure_check(const struct world *world, const uint64_t *values, struct error *error)
 {
     static const struct {
-        enum cure_parameter parameter;
+        enum mitigation_parameter parameter;
         uint64_t off;
-    } rows[] = {
-        {CURE_BREAKER, 0}, {CURE_RATE_LIMIT, 0}, {CURE_BULKHEAD, 0}, {CURE_BUDGET, UINT64_MAX}};
+    } rows[] = {{MITIGATION_BREAKER, 0},
+                {MITIGATION_RATE_LIMIT, 0},
+                {MITIGATION_BULKHEAD, 0},
+                {MITIGATION_BUDGET, UINT64_MAX}};
     bool stays = values[CLIENT_OP] == CLIENT_OP_WS || values[CLIENT_OP] == CLIENT_OP_LOCATION;
     for (unsigned i = 0; stays && i < sizeof rows / sizeof rows[0]; i++) {
         unsigned row = CLIENT_CURE + (unsigned)rows[i].parameter;
@@ -42,7 +44,7 @@ static bool cure_check(const struct world *world, const uint64_t *values, struct
             return error_set(error, ERROR_CURE_NO_CALLS, (uint16_t)row,
                              client_parameters[row].name);
     }
-    return cures_check(world, values, CLIENT_CURE, error);
+    return mitigations_check(world, values, CLIENT_CURE, error);
 }
 
 /* A client without a target has not chosen its operation yet. */
@@ -133,7 +135,7 @@ bool client_check(struct world *world, uint32_t id, const uint64_t *values, stru
         return (same || broker_check_names(world, name, CLIENT_TO, error)) &&
                http_check(values, error);
     if (values[CLIENT_OP] == CLIENT_OP_PRODUCE)
-        return (same || log_check_names(world, name, CLIENT_TO, error)) &&
+        return (same || kafka_broker_check_names(world, name, CLIENT_TO, error)) &&
                http_check(values, error);
     uint32_t to = component_find(world, name);
     if (to == 0 && !same)

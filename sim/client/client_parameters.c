@@ -227,7 +227,7 @@ const struct parameter client_parameters[] = {
          "시뮬레이션할 사용자 수. 사용자마다 IP 주소, 포트, 커넥션, 세션이 따로 있습니다. "
          "connections=auto이면 사용자마다 커넥션을 하나씩 엽니다(op=http, ws, location)"},
     POOL_PARAMETER_ROWS(CLIENT_POOL),
-    CURE_PARAMETER_ROWS(CLIENT_CURE),
+    MITIGATION_PARAMETER_ROWS(CLIENT_CURE),
     [CLIENT_ROUTE] = {"route", UNIT_TEXT, 0, 0, "", NULL, true,
                       "Route that handles each request, or a mix such as browse:90%,buy:10%. If "
                       "not set, the server's own route is used (op=http)",

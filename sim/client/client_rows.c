@@ -142,7 +142,7 @@ static bool read_failed(struct world *world, uint32_t id, struct value *value)
 
 static bool read_dark(struct world *world, uint32_t id, struct value *value)
 {
-    return metric_result(value, dark_ns(world, &client_of(world, id)->dark));
+    return metric_result(value, outage_seconds_ns(world, &client_of(world, id)->dark));
 }
 
 static bool read_throughput(struct world *world, uint32_t id, struct value *value)
@@ -161,7 +161,7 @@ static bool read_due(struct world *world, uint32_t id, struct value *value)
     if (c->is_crowd)
         return metric_result(value, c->crowd.is_location
                                         ? location_last_second(world, id)
-                                        : tenths_sum(&c->crowd.expected, world->now_ns));
+                                        : rate_window_sum(&c->crowd.expected, world->now_ns));
     return rate != CLIENT_RATE_MAX && metric_result(value, sends ? rate / RATE_ONE : 0);
 }
 
@@ -215,7 +215,7 @@ bool client_hides_metric(const struct metric *row)
 static bool read_last_connects(struct world *world, uint32_t id, struct value *value)
 {
     const struct client *c = client_of(world, id);
-    return c->is_crowd && metric_result(value, tenths_sum(&c->crowd.opened, world->now_ns));
+    return c->is_crowd && metric_result(value, rate_window_sum(&c->crowd.opened, world->now_ns));
 }
 
 static bool read_free_ports(struct world *world, uint32_t id, struct value *value)
@@ -505,7 +505,7 @@ const struct metric client_metrics[] = {
      "Times that a user lost an open connection (op=ws, op=location)",
      "사용자의 열린 연결이 끊긴 횟수(op=ws, op=location)", .sense = SENSE_HARM},
     POOL_METRIC_ROWS(SENDS_SQL, SENDS_SQL),
-    CURE_METRIC_ROWS,
+    MITIGATION_METRIC_ROWS,
     RESTART_METRIC_ROWS,
 };
 const unsigned client_metric_count = sizeof client_metrics / sizeof *client_metrics;

@@ -142,7 +142,7 @@ void member_close(struct world *world, uint32_t id, uint32_t number)
         tcp_close(world, m->socket, id);
     m->socket = 0;
     member_cancel(world, id, number);
-    dark_follow(world, id);
+    outage_seconds_follow(world, id);
 }
 
 static void member_retry(struct world *world, uint32_t id, uint32_t number)
@@ -156,12 +156,13 @@ static void member_retry(struct world *world, uint32_t id, uint32_t number)
     }
     uint64_t tries = m->tries == 0 ? 1 : m->tries; /* lost while it was open: the first retry */
     member_set_state(&c->crowd, m,
-                     tries > cures_of(world, id)->rules.retries ? MEMBER_GONE : MEMBER_RETRYING);
+                     tries > mitigations_of(world, id)->rules.retries ? MEMBER_GONE
+                                                                      : MEMBER_RETRYING);
     if (m->state == MEMBER_GONE)
         return;
     c->retries++;
     member_wait(world, id, number,
-                cure_retry_delay(world, id, &client_of(world, id)->jitter, tries));
+                mitigation_retry_delay(world, id, &client_of(world, id)->jitter, tries));
 }
 
 void member_lost(struct world *world, uint32_t id, uint32_t number)
@@ -209,8 +210,8 @@ void member_opened(struct world *world, uint32_t id, uint32_t number)
     c->connects++;
     if (c->connected > c->crowd.connected_max)
         c->crowd.connected_max = c->connected;
-    tenths_add(&c->crowd.opened, world->now_ns, 1);
-    dark_follow(world, id);
+    rate_window_add(&c->crowd.opened, world->now_ns, 1);
+    outage_seconds_follow(world, id);
     histogram_record(&world->region, &c->crowd.connect_times, world->now_ns - m->since_ns);
     trace(world, id, TRACE_WS_CONNECTED, m->to, number);
     if (c->crowd.is_location)
@@ -232,7 +233,7 @@ static void crowd_open_next(struct world *world, uint32_t id)
     if (!members_reach(world, id, crowd->begun + 1))
         return;
     crowd->begun++;
-    dark_follow(world, id);
+    outage_seconds_follow(world, id);
     if (member_at(world, client_of(world, id), crowd->begun)->state == MEMBER_NEW)
         member_connect(world, id, crowd->begun);
 }
@@ -346,7 +347,7 @@ static void crowd_count_changed(struct world *world, uint32_t id)
             m->tries = 0;
         }
     }
-    dark_follow(world, id);
+    outage_seconds_follow(world, id);
 }
 
 /* There may be retries for those that had none left. */
@@ -368,7 +369,7 @@ void crowd_changed(struct world *world, uint32_t id, unsigned parameter)
         seats_anew(world, 0);
     } else if (parameter == CLIENT_JOIN) {
         seats_anew(world, id);
-    } else if (parameter == CLIENT_RETRY || parameter == CLIENT_CURE + CURE_ATTEMPTS) {
+    } else if (parameter == CLIENT_RETRY || parameter == CLIENT_CURE + MITIGATION_ATTEMPTS) {
         crowd_retry_changed(world, id);
     } else if (parameter == CLIENT_SEND && c->crowd.is_location == 0) {
         chat_rate_changed(world, id);

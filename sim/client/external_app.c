@@ -12,7 +12,7 @@
 /* --- what it hears ------------------------------------------------------------------------------
  */
 
-static void output(struct world *world, const struct guest_output *output)
+static void output(struct world *world, const struct external_app_output *output)
 {
     struct outside *outside = world->outside;
     if (outside != NULL && outside->guest != NULL)
@@ -27,23 +27,23 @@ static void writes_acked(struct world *world, uint32_t id, uint32_t to,
         uint64_t write = answer->reply.write + i;
         ledger_ack(world, write, to, ledger_place(world, write));
         trace(world, id, TRACE_WRITE_ACKED, write, 0);
-        guest_write_add(world, guest_of(world, id), (uint32_t)write);
+        external_app_write_add(world, external_app_of(world, id), (uint32_t)write);
     }
 }
 
 static void answer_heard(struct world *world, uint32_t id, uint32_t number,
                          const struct message *answer)
 {
-    struct guest *guest = guest_of(world, id);
-    struct guest_line *line = guest_line(world, id, number);
+    struct external_app *guest = external_app_of(world, id);
+    struct external_app_line *line = external_app_line(world, id, number);
     const char *bytes = resp_answer_of(world, answer);
     const struct string said = {bytes,
                                 answer->payload != 0 ? answer->payload_bytes : answer->bytes};
     bool asked = answer->flags == 0 && line->answered < line->asked;
-    bool usual = bytes != NULL && guest_line_hears(guest, line, said);
+    bool usual = bytes != NULL && external_app_line_hears(guest, line, said);
     writes_acked(world, id, line->to, answer);
     if (asked) { /* else it is a message of a channel */
-        guest_note_answer(world, id, number, said);
+        external_app_note_answer(world, id, number, said);
         line->answered++;
         guest->in_flight--;
         if (line->patient > line->asked - line->answered) {
@@ -55,7 +55,7 @@ static void answer_heard(struct world *world, uint32_t id, uint32_t number,
     }
     guest->waits_ns = guest->in_flight == guest->patient ? 0 : world->now_ns;
     if (bytes != NULL)
-        output(world, &(struct guest_output){GUEST_HEARS, number, said.bytes, bytes});
+        output(world, &(struct external_app_output){EXTERNAL_APP_HEARS, number, said.bytes, bytes});
 }
 
 /* --- connections --------------------------------------------------------------------------------
@@ -63,10 +63,10 @@ static void answer_heard(struct world *world, uint32_t id, uint32_t number,
 
 static void line_end(struct world *world, uint32_t id, uint32_t number, const char *words)
 {
-    struct guest *guest = guest_of(world, id);
-    struct guest_line *line = guest_line(world, id, number);
+    struct external_app *guest = external_app_of(world, id);
+    struct external_app_line *line = external_app_line(world, id, number);
     uint64_t open = line->asked - line->answered;
-    guest_note_end(world, id, number, words);
+    external_app_note_end(world, id, number, words);
     for (uint32_t i = 0; i < line->unsent.count; i++)
         payload_drop(world, vector_at(&world->region, &line->unsent, i));
     if (line->unsent.at != 0)
@@ -76,11 +76,11 @@ static void line_end(struct world *world, uint32_t id, uint32_t number, const ch
     guest->patient -= line->patient;
     guest->connections--;
     guest->waits_ns = guest->in_flight == guest->patient ? 0 : guest->waits_ns;
-    *line = (struct guest_line){0};
+    *line = (struct external_app_line){0};
 }
 
 /* Many requests in one write(), as a client with a pipeline does. */
-static void unsent_send(struct world *world, uint32_t id, struct guest_line *line)
+static void unsent_send(struct world *world, uint32_t id, struct external_app_line *line)
 {
     if (line->unsent.count == 0)
         return;
@@ -93,14 +93,14 @@ static void unsent_send(struct world *world, uint32_t id, struct guest_line *lin
 
 static void line_close(struct world *world, uint32_t id, uint32_t number)
 {
-    tcp_close(world, guest_line(world, id, number)->connection, id);
+    tcp_close(world, external_app_line(world, id, number)->connection, id);
     line_end(world, id, number, "closed by the app");
 }
 
 static void answers_read(struct world *world, uint32_t id, uint32_t number, uint32_t connection)
 {
     struct message answer;
-    while (guest_line(world, id, number)->connection == connection &&
+    while (external_app_line(world, id, number)->connection == connection &&
            tcp_receive(world, connection, id, &answer))
         answer_heard(world, id, number, &answer);
 }
@@ -108,16 +108,16 @@ static void answers_read(struct world *world, uint32_t id, uint32_t number, uint
 /* A connection that the app is done with: all is said and answered. */
 static void line_settle(struct world *world, uint32_t id, uint32_t number)
 {
-    const struct guest_line *line = guest_line(world, id, number);
+    const struct external_app_line *line = external_app_line(world, id, number);
     if (line->closes && line->unsent.count == 0 && line->answered == line->asked)
         line_close(world, id, number);
 }
 
-static void guest_socket(struct world *world, uint32_t id, uint32_t connection,
-                         enum socket_event what)
+static void external_app_socket(struct world *world, uint32_t id, uint32_t connection,
+                                enum socket_event what)
 {
     uint32_t number = (uint32_t)tcp_cookie(world, connection, id);
-    struct guest_line *line = guest_line(world, id, number);
+    struct external_app_line *line = external_app_line(world, id, number);
     if (line == NULL || line->connection != connection)
         return;
     switch (what) {
@@ -134,14 +134,14 @@ static void guest_socket(struct world *world, uint32_t id, uint32_t connection,
     case SOCKET_CLOSED:
         tcp_close(world, connection, id);
         line_end(world, id, number, "connection closed");
-        output(world, &(struct guest_output){.kind = GUEST_CLOSED, .number = number});
+        output(world, &(struct external_app_output){.kind = EXTERNAL_APP_CLOSED, .number = number});
         break;
     case SOCKET_FAILED:
     case SOCKET_RESET:
-        guest_of(world, id)->broken++;
+        external_app_of(world, id)->broken++;
         line_end(world, id, number,
                  what == SOCKET_FAILED ? "connection refused" : "connection reset");
-        output(world, &(struct guest_output){.kind = GUEST_BROKEN, .number = number});
+        output(world, &(struct external_app_output){.kind = EXTERNAL_APP_BROKEN, .number = number});
         break;
     case SOCKET_ACCEPTABLE:
         break;
@@ -151,10 +151,10 @@ static void guest_socket(struct world *world, uint32_t id, uint32_t connection,
 /* --- what it says -------------------------------------------------------------------------------
  */
 
-static bool lines_reach(struct world *world, struct guest *guest, uint32_t number)
+static bool lines_reach(struct world *world, struct external_app *guest, uint32_t number)
 {
     while (guest->lines.count < number)
-        if (vector_push(&world->region, &guest->lines, sizeof(struct guest_line)) == NULL)
+        if (vector_push(&world->region, &guest->lines, sizeof(struct external_app_line)) == NULL)
             return false;
     return true;
 }
@@ -163,34 +163,35 @@ static bool lines_reach(struct world *world, struct guest *guest, uint32_t numbe
 static bool line_move(struct world *world, uint32_t id, uint32_t number)
 {
     uint32_t to = 1;
-    while (guest_line(world, id, to) != NULL && guest_line(world, id, to)->connection != 0)
+    while (external_app_line(world, id, to) != NULL &&
+           external_app_line(world, id, to)->connection != 0)
         to++;
-    if (!lines_reach(world, guest_of(world, id), to))
+    if (!lines_reach(world, external_app_of(world, id), to))
         return false;
-    struct guest_line *from = guest_line(world, id, number);
-    *guest_line(world, id, to) = *from;
+    struct external_app_line *from = external_app_line(world, id, number);
+    *external_app_line(world, id, to) = *from;
     tcp_set_cookie(world, from->connection, id, to);
-    guest_note_number(world, id, number, to);
-    *from = (struct guest_line){0};
+    external_app_note_number(world, id, number, to);
+    *from = (struct external_app_line){0};
     return true;
 }
 
-static bool line_open(struct world *world, uint32_t id, const struct guest_input *input)
+static bool line_open(struct world *world, uint32_t id, const struct external_app_input *input)
 {
     static const struct tcp_options options = {.nodelay = true};
-    struct guest *guest = guest_of(world, id);
+    struct external_app *guest = external_app_of(world, id);
     if (!component_is_process(world, input->to) || !lines_reach(world, guest, input->number))
         return false;
-    struct guest_line *line = guest_line(world, id, input->number);
+    struct external_app_line *line = external_app_line(world, id, input->number);
     if (line->closes && !line_move(world, id, input->number))
         return false;
-    line = guest_line(world, id, input->number);
+    line = external_app_line(world, id, input->number);
     if (line->connection != 0) /* it broke in the app's own world, not in this one */
         line_close(world, id, input->number);
     uint32_t connection = tcp_connect(world, id, input->to, &options);
     if (connection == 0)
         return false;
-    *line = (struct guest_line){.connection = connection, .to = input->to};
+    *line = (struct external_app_line){.connection = connection, .to = input->to};
     tcp_set_cookie(world, connection, id, input->number);
     guest->connections++;
     guest->last_to = input->to;
@@ -198,46 +199,47 @@ static bool line_open(struct world *world, uint32_t id, const struct guest_input
 }
 
 /* Will an answer come to this request? */
-static bool is_answered(struct guest_line *line, const struct guest_request *request)
+static bool is_answered(struct external_app_line *line, const struct external_app_request *request)
 {
-    bool hears = line->mute == GUEST_HEARS_ALL;
-    line->mute = line->mute == GUEST_SKIPS_NEXT ? GUEST_HEARS_ALL : line->mute;
+    bool hears = line->mute == EXTERNAL_APP_HEARS_ALL;
+    line->mute = line->mute == EXTERNAL_APP_SKIPS_NEXT ? EXTERNAL_APP_HEARS_ALL : line->mute;
     if (request->verb != VERB_CLIENT || request->count < 3 ||
         !string_is(request->words[1], "REPLY"))
         return hears;
     const struct string how = request->words[2];
     if (string_is(how, "ON")) {
-        line->mute = GUEST_HEARS_ALL;
+        line->mute = EXTERNAL_APP_HEARS_ALL;
         return true;
     }
     if (string_is(how, "OFF"))
-        line->mute = GUEST_HEARS_NOTHING;
-    else if (string_is(how, "SKIP") && line->mute == GUEST_HEARS_ALL)
-        line->mute = GUEST_SKIPS_NEXT;
+        line->mute = EXTERNAL_APP_HEARS_NOTHING;
+    else if (string_is(how, "SKIP") && line->mute == EXTERNAL_APP_HEARS_ALL)
+        line->mute = EXTERNAL_APP_SKIPS_NEXT;
     else
         return hears;
     return false;
 }
 
-static bool line_say(struct world *world, uint32_t id, struct guest_line *line,
-                     const struct guest_input *input)
+static bool line_say(struct world *world, uint32_t id, struct external_app_line *line,
+                     const struct external_app_input *input)
 {
-    struct guest *guest = guest_of(world, id);
+    struct external_app *guest = external_app_of(world, id);
     struct message *message = vector_push(&world->region, &line->unsent, sizeof *message);
     if (message == NULL)
         return false;
-    *message = (struct message){
-        .bytes = input->wire_bytes, .type = RESP_QUERY, .command.tag = line->writes == GUEST_PIPES};
+    *message = (struct message){.bytes = input->wire_bytes,
+                                .type = RESP_QUERY,
+                                .command.tag = line->writes == EXTERNAL_APP_PIPES};
     char *to = payload_write_kept(world, message, input->bytes);
     if (to == NULL) {
         line->unsent.count--;
         return false;
     }
     memcpy(to, input->words, input->bytes);
-    struct guest_request request;
-    guest_request_read(&request, input);
-    guest_note_said(world, id, input->number, &request);
-    guest_line_asks(line, &request);
+    struct external_app_request request;
+    external_app_request_read(&request, input);
+    external_app_note_said(world, id, input->number, &request);
+    external_app_line_asks(line, &request);
     guest->commands++;
     if (is_answered(line, &request)) {
         line->asked++;
@@ -249,47 +251,47 @@ static bool line_say(struct world *world, uint32_t id, struct guest_line *line,
             guest->waits_ns = world->now_ns;
         }
     } else {
-        guest_note_silent(world, id);
+        external_app_note_silent(world, id);
     }
     if (line->unsent.count == 1 && !line->writes)
         unsent_send(world, id, line);
     return true;
 }
 
-bool guest_input(struct world *world, const struct guest_input *input)
+bool external_app_input(struct world *world, const struct external_app_input *input)
 {
-    uint32_t id = guest_find(world);
-    struct guest_line *line = id == 0 ? NULL : guest_line(world, id, input->number);
-    if (input->kind == GUEST_SERVES || input->kind == GUEST_DATE) {
-        if (input->kind == GUEST_SERVES)
-            served_put(world, input->to, (uint16_t)input->port);
+    uint32_t id = external_app_find(world);
+    struct external_app_line *line = id == 0 ? NULL : external_app_line(world, id, input->number);
+    if (input->kind == EXTERNAL_APP_SERVES || input->kind == EXTERNAL_APP_DATE) {
+        if (input->kind == EXTERNAL_APP_SERVES)
+            external_ports_put(world, input->to, (uint16_t)input->port);
         else
             world->date_ms = input->date_ms;
         return true;
     }
     if (id == 0 || !component_at(world, id)->up)
         return false;
-    if (input->kind == GUEST_OPENS)
+    if (input->kind == EXTERNAL_APP_OPENS)
         return line_open(world, id, input);
     if (line == NULL || line->connection == 0 || line->closes)
         return false;
     switch (input->kind) {
-    case GUEST_SAYS:
+    case EXTERNAL_APP_SAYS:
         return line_say(world, id, line, input);
-    case GUEST_WRITES:
-    case GUEST_PIPES:
+    case EXTERNAL_APP_WRITES:
+    case EXTERNAL_APP_PIPES:
         line->writes = line->writes != 0 ? 0 : input->kind;
         if (!line->writes)
             unsent_send(world, id, line);
         return true;
-    case GUEST_READS:
-    case GUEST_RESTS:
-        tcp_set_reading(world, line->connection, id, input->kind == GUEST_READS);
+    case EXTERNAL_APP_READS:
+    case EXTERNAL_APP_RESTS:
+        tcp_set_reading(world, line->connection, id, input->kind == EXTERNAL_APP_READS);
         return true;
-    case GUEST_PROBES:
-        guest_line_probe(world, id, line);
+    case EXTERNAL_APP_PROBES:
+        external_app_line_probe(world, id, line);
         return true;
-    case GUEST_CLOSES:
+    case EXTERNAL_APP_CLOSES:
         line->closes = 1;
         line_settle(world, id, input->number);
         return true;
@@ -299,22 +301,23 @@ bool guest_input(struct world *world, const struct guest_input *input)
     }
 }
 
-uint32_t guest_connection(const struct world *world, uint32_t after)
+uint32_t external_app_connection(const struct world *world, uint32_t after)
 {
-    uint32_t id = guest_find(world);
-    for (uint32_t number = after + 1; id != 0 && guest_line(world, id, number) != NULL; number++)
-        if (guest_line(world, id, number)->connection != 0)
+    uint32_t id = external_app_find(world);
+    for (uint32_t number = after + 1; id != 0 && external_app_line(world, id, number) != NULL;
+         number++)
+        if (external_app_line(world, id, number)->connection != 0)
             return number;
     return 0;
 }
 
-uint64_t guest_unanswered(const struct world *world, uint32_t guest, uint32_t number)
+uint64_t external_app_unanswered(const struct world *world, uint32_t guest, uint32_t number)
 {
-    const struct guest_line *line = guest_line(world, guest, number);
+    const struct external_app_line *line = external_app_line(world, guest, number);
     return line == NULL ? 0 : line->asked - line->answered;
 }
 
-enum guest_door guest_door(const struct world *world, uint32_t guest, uint32_t to)
+enum external_app_door external_app_door(const struct world *world, uint32_t guest, uint32_t to)
 {
     uint32_t from = component_at(world, guest)->machine, machine = component_at(world, to)->machine;
     uint32_t there = way_find(world, from, machine), back = way_find(world, machine, from);
@@ -325,7 +328,7 @@ enum guest_door guest_door(const struct world *world, uint32_t guest, uint32_t t
     return component_at(world, to)->up ? DOOR_OPEN : DOOR_REFUSES;
 }
 
-uint32_t guest_find(const struct world *world)
+uint32_t external_app_find(const struct world *world)
 {
     return world->guest;
 }
@@ -333,62 +336,62 @@ uint32_t guest_find(const struct world *world)
 /* --- the kind -----------------------------------------------------------------------------------
  */
 
-static void guest_gone(struct world *world, uint32_t id)
+static void external_app_gone(struct world *world, uint32_t id)
 {
-    for (uint32_t number = 1; number <= guest_of(world, id)->lines.count; number++) {
-        if (guest_line(world, id, number)->connection == 0)
+    for (uint32_t number = 1; number <= external_app_of(world, id)->lines.count; number++) {
+        if (external_app_line(world, id, number)->connection == 0)
             continue;
         line_end(world, id, number, "the app's machine is gone");
-        output(world, &(struct guest_output){.kind = GUEST_BROKEN, .number = number});
+        output(world, &(struct external_app_output){.kind = EXTERNAL_APP_BROKEN, .number = number});
     }
 }
 
-static void guest_init(struct world *world, uint32_t id)
+static void external_app_init(struct world *world, uint32_t id)
 {
     if (world->guest == 0 || id < world->guest)
         world->guest = id;
 }
 
-static void guest_start(struct world *world, uint32_t id)
+static void external_app_start(struct world *world, uint32_t id)
 {
     (void)world;
     (void)id;
 }
 
-static void guest_signal(struct world *world, uint32_t id, enum signal signal)
+static void external_app_signal(struct world *world, uint32_t id, enum signal signal)
 {
-    static const struct process process = {.start = guest_start, .gone = guest_gone};
+    static const struct process process = {.start = external_app_start, .gone = external_app_gone};
     process_signal(world, id, signal, &process);
 }
 
-static void guest_removed(struct world *world, uint32_t id)
+static void external_app_removed(struct world *world, uint32_t id)
 {
-    struct guest *guest = guest_of(world, id);
-    guest_gone(world, id);
+    struct external_app *guest = external_app_of(world, id);
+    external_app_gone(world, id);
     vector_clear(&world->region, &guest->lines);
     vector_clear(&world->region, &guest->writes);
     if (world->guest == id)
         world->guest = component_next(world, id, KIND_GUEST);
 }
 
-static uint32_t guest_leads_to(const struct world *world, uint32_t id, uint32_t i)
+static uint32_t external_app_leads_to(const struct world *world, uint32_t id, uint32_t i)
 {
-    uint32_t to = guest_of(world, id)->last_to;
+    uint32_t to = external_app_of(world, id)->last_to;
     return i == 0 && component_is_process(world, to) ? to : 0;
 }
 
-static unsigned guest_asks(const struct world *world, uint32_t id)
+static unsigned external_app_asks(const struct world *world, uint32_t id)
 {
     (void)world;
     (void)id;
     return ASKS_WRITES | ASKS_STAYS;
 }
 
-static uint64_t guest_payloads(const struct world *world, uint32_t id)
+static uint64_t external_app_payloads(const struct world *world, uint32_t id)
 {
     uint64_t count = 0;
-    for (uint32_t number = 1; number <= guest_of(world, id)->lines.count; number++)
-        count += guest_line(world, id, number)->unsent.count;
+    for (uint32_t number = 1; number <= external_app_of(world, id)->lines.count; number++)
+        count += external_app_line(world, id, number)->unsent.count;
     return count;
 }
 
@@ -404,7 +407,7 @@ static bool read_lost(struct world *world, uint32_t id, struct value *value)
 
 static bool read_waits(struct world *world, uint32_t id, struct value *value)
 {
-    uint64_t since_ns = guest_of(world, id)->waits_ns;
+    uint64_t since_ns = external_app_of(world, id)->waits_ns;
     value->number = since_ns == 0 ? 0 : (int64_t)(world->now_ns - since_ns);
     return true;
 }
@@ -413,19 +416,19 @@ static bool read_program(struct world *world, uint32_t id, struct value *value)
 {
     (void)value;
     struct text text = TEXT(value->words);
-    text_add(&text, guest_of(world, id)->program);
+    text_add(&text, external_app_of(world, id)->program);
     return text.used != 0;
 }
 
 #define COUNTER(name, ...)                                                                         \
     {                                                                                              \
-#name, UNIT_COUNT, METRIC_COUNTER, offsetof(struct guest, name), NULL, __VA_ARGS__         \
+#name, UNIT_COUNT, METRIC_COUNTER, offsetof(struct external_app, name), NULL, __VA_ARGS__  \
     }
 #define GAUGE(name, ...)                                                                           \
     {                                                                                              \
-#name, UNIT_COUNT, METRIC_GAUGE, offsetof(struct guest, name), NULL, __VA_ARGS__           \
+#name, UNIT_COUNT, METRIC_GAUGE, offsetof(struct external_app, name), NULL, __VA_ARGS__    \
     }
-static const struct metric guest_metrics[] = {
+static const struct metric external_app_metrics[] = {
     COUNTER(commands, "Commands sent by the app", "앱이 보낸 명령 수", .sense = SENSE_NEUTRAL),
     COUNTER(acked, "Successful replies", "정상 응답 수", .sense = SENSE_BENEFIT,
             .flags = METRIC_PROGRESS),
@@ -450,25 +453,26 @@ static const struct metric guest_metrics[] = {
      "앱이 보고한 이름", .sense = SENSE_NEUTRAL},
 };
 
-static const struct over_time guest_over_time[] = {{"commands", {"commands", "명령"}},
-                                                   {"connections", {"connections", "커넥션"}},
-                                                   {NULL, {NULL, NULL}}};
+static const struct over_time external_app_over_time[] = {
+    {"commands", {"commands", "명령"}},
+    {"connections", {"connections", "커넥션"}},
+    {NULL, {NULL, NULL}}};
 
-const struct kind guest_kind = {.name = "guest",
-                                .role = ROLE_USER,
-                                .en = "Your own application, connected through `outage serve`",
-                                .ko = "`outage serve`로 연결한 실제 애플리케이션",
-                                .state_bytes = sizeof(struct guest),
-                                .process = true,
-                                .buildable = true,
-                                .metric_count =
-                                    &(const unsigned){sizeof guest_metrics / sizeof *guest_metrics},
-                                .metrics = guest_metrics,
-                                .asks = guest_asks,
-                                .over_time = guest_over_time,
-                                .init = guest_init,
-                                .signal = guest_signal,
-                                .socket = guest_socket,
-                                .removed = guest_removed,
-                                .leads_to = guest_leads_to,
-                                .payloads = guest_payloads};
+const struct kind guest_kind = {
+    .name = "guest",
+    .role = ROLE_USER,
+    .en = "Your own application, connected through `outage serve`",
+    .ko = "`outage serve`로 연결한 실제 애플리케이션",
+    .state_bytes = sizeof(struct external_app),
+    .process = true,
+    .buildable = true,
+    .metric_count = &(const unsigned){sizeof external_app_metrics / sizeof *external_app_metrics},
+    .metrics = external_app_metrics,
+    .asks = external_app_asks,
+    .over_time = external_app_over_time,
+    .init = external_app_init,
+    .signal = external_app_signal,
+    .socket = external_app_socket,
+    .removed = external_app_removed,
+    .leads_to = external_app_leads_to,
+    .payloads = external_app_payloads};

@@ -12,12 +12,12 @@
         name, sizeof(name) - 1, verb                                                               \
     }
 
-static enum guest_verb verb_of(struct string command)
+static enum external_app_verb verb_of(struct string command)
 {
     static const struct {
         const char *name;
         uint32_t bytes;
-        enum guest_verb verb;
+        enum external_app_verb verb;
     } verbs[] = {/* the shortest first */
                  VERB("AUTH", VERB_SECRET),           VERB("HELLO", VERB_SECRET),
                  VERB("RESET", VERB_RESET),           VERB("BLPOP", VERB_BLOCKS),
@@ -34,7 +34,7 @@ static enum guest_verb verb_of(struct string command)
     return VERB_OTHER;
 }
 
-static bool has_block(const struct guest_input *input)
+static bool has_block(const struct external_app_input *input)
 {
     const char *at = input->words, *end = at + input->bytes;
     struct string word;
@@ -44,7 +44,8 @@ static bool has_block(const struct guest_input *input)
     return false;
 }
 
-void guest_request_read(struct guest_request *request, const struct guest_input *input)
+void external_app_request_read(struct external_app_request *request,
+                               const struct external_app_input *input)
 {
     const char *at = input->words;
     request->packed = (struct string){at, input->bytes};
@@ -52,7 +53,7 @@ void guest_request_read(struct guest_request *request, const struct guest_input 
     request->verb = request->count == 0 ? VERB_OTHER : verb_of(request->words[0]);
     if (request->verb == VERB_CLIENT)
         request->count =
-            strings_unpack(input->words, input->bytes, request->words, GUEST_REQUEST_WORDS);
+            strings_unpack(input->words, input->bytes, request->words, EXTERNAL_APP_REQUEST_WORDS);
     else if (request->verb == VERB_XREAD && has_block(input))
         request->verb = VERB_BLOCKS;
 }
@@ -67,7 +68,8 @@ static bool is_greeting(struct string command)
     return false;
 }
 
-void guest_line_asks(struct guest_line *line, const struct guest_request *request)
+void external_app_line_asks(struct external_app_line *line,
+                            const struct external_app_request *request)
 {
     if (line->greetings == line->asked && request->count > 0 && is_greeting(request->words[0]))
         line->greetings++;
@@ -118,7 +120,8 @@ static bool is_too_new(struct string answer)
     return !redis_has_command(name);
 }
 
-bool guest_line_hears(struct guest *guest, struct guest_line *line, struct string answer)
+bool external_app_line_hears(struct external_app *guest, struct external_app_line *line,
+                             struct string answer)
 {
     if (line->subscribed && is_confirmation(answer))
         line->listens = !ends(answer, "\n:0\r\n");
@@ -129,14 +132,15 @@ bool guest_line_hears(struct guest *guest, struct guest_line *line, struct strin
     return password || begins(answer, "-NOPROTO") || is_too_new(answer);
 }
 
-bool guest_sent_password(const struct world *world, uint32_t guest)
+bool external_app_sent_password(const struct world *world, uint32_t guest)
 {
-    return guest_of(world, guest)->sent_password != 0;
+    return external_app_of(world, guest)->sent_password != 0;
 }
 
-enum guest_deaf guest_deaf(const struct world *world, uint32_t guest, uint32_t number, uint32_t *to)
+enum external_app_deaf external_app_deaf(const struct world *world, uint32_t guest, uint32_t number,
+                                         uint32_t *to)
 {
-    const struct guest_line *line = guest_line(world, guest, number);
+    const struct external_app_line *line = external_app_line(world, guest, number);
     if (line == NULL || line->connection == 0 || !tcp_half_open(world, line->connection, guest))
         return DEAF_NOT;
     *to = line->to;
@@ -144,7 +148,7 @@ enum guest_deaf guest_deaf(const struct world *world, uint32_t guest, uint32_t n
 }
 
 /* The simulated kernel probes as soon as the connection has been silent for a second. */
-void guest_line_probe(struct world *world, uint32_t id, const struct guest_line *line)
+void external_app_line_probe(struct world *world, uint32_t id, const struct external_app_line *line)
 {
     tcp_set_option(world, line->connection, id, TCP_OPTION_KEEPIDLE, SECOND_NS);
     tcp_set_option(world, line->connection, id, TCP_OPTION_KEEPINTVL, SECOND_NS);

@@ -11,33 +11,35 @@
 
 /* --- its writes, kept in runs: a pipeline takes one row --- */
 
-static struct guest_run *run_at(const struct world *world, const struct guest *guest, uint32_t i)
+static struct external_app_run *run_at(const struct world *world, const struct external_app *guest,
+                                       uint32_t i)
 {
-    return vector_at_sized(&world->region, &guest->writes, i, sizeof(struct guest_run));
+    return vector_at_sized(&world->region, &guest->writes, i, sizeof(struct external_app_run));
 }
 
-static struct guest_write write_in(const struct guest_run *run, uint32_t place)
+static struct external_app_write write_in(const struct external_app_run *run, uint32_t place)
 {
-    return (struct guest_write){run->first.write + (place - run->place), run->first.acked_ms};
+    return (struct external_app_write){run->first.write + (place - run->place),
+                                       run->first.acked_ms};
 }
 
-void guest_write_add(struct world *world, struct guest *guest, uint32_t write)
+void external_app_write_add(struct world *world, struct external_app *guest, uint32_t write)
 {
     uint32_t now_ms = (uint32_t)(world->now_ns / MS_NS), runs = guest->writes.count;
-    struct guest_run *run = runs == 0 ? NULL : run_at(world, guest, runs - 1);
+    struct external_app_run *run = runs == 0 ? NULL : run_at(world, guest, runs - 1);
     if (run == NULL || run->first.acked_ms != now_ms ||
         write_in(run, guest->write_count).write != write) {
         run = vector_push(&world->region, &guest->writes, sizeof *run);
         if (run == NULL)
             return;
-        *run = (struct guest_run){{write, now_ms}, guest->write_count};
+        *run = (struct external_app_run){{write, now_ms}, guest->write_count};
     }
     guest->write_count++;
 }
 
 /* The oldest has place 0. */
-static struct guest_write write_placed(const struct world *world, const struct guest *guest,
-                                       uint32_t place)
+static struct external_app_write write_placed(const struct world *world,
+                                              const struct external_app *guest, uint32_t place)
 {
     /* No more runs stand behind it than writes. */
     uint32_t high = guest->writes.count, behind = guest->write_count - place;
@@ -53,7 +55,8 @@ static struct guest_write write_placed(const struct world *world, const struct g
 }
 
 /* How many got their OK before this millisecond. */
-static uint32_t writes_before(const struct world *world, const struct guest *guest, uint64_t ms)
+static uint32_t writes_before(const struct world *world, const struct external_app *guest,
+                              uint64_t ms)
 {
     uint32_t low = 0, high = guest->writes.count;
     while (low < high) {
@@ -68,36 +71,37 @@ static uint32_t writes_before(const struct world *world, const struct guest *gue
 
 /* --- their keys --- */
 
-static bool key_of_write(const struct world *world, const struct guest_write *row,
-                         struct store_kept *kept, struct guest_key *key)
+static bool key_of_write(const struct world *world, const struct external_app_write *row,
+                         struct store_kept *kept, struct external_app_key *key)
 {
     struct store_key there;
     if (!store_key_of(world, row->write, kept, &there))
         return false;
-    *key = (struct guest_key){.store = there.store,
-                              .key = there.key,
-                              .write = row->write,
-                              .acked_ns = row->acked_ms * MS_NS};
+    *key = (struct external_app_key){.store = there.store,
+                                     .key = there.key,
+                                     .write = row->write,
+                                     .acked_ns = row->acked_ms * MS_NS};
     if (there.deleted)
-        key->state = there.lost ? GUEST_KEY_BACK : GUEST_KEY_UNDELETE;
+        key->state = there.lost ? EXTERNAL_APP_KEY_BACK : EXTERNAL_APP_KEY_UNDELETE;
     else if (there.lost)
-        key->state = there.there ? GUEST_KEY_WAS : GUEST_KEY_GONE;
+        key->state = there.there ? EXTERNAL_APP_KEY_WAS : EXTERNAL_APP_KEY_GONE;
     else if (there.on_disk)
-        key->state = GUEST_KEY_SAFE;
+        key->state = EXTERNAL_APP_KEY_SAFE;
     else
-        key->state = there.older_on_disk ? GUEST_KEY_OLD : GUEST_KEY_AT_RISK;
+        key->state = there.older_on_disk ? EXTERNAL_APP_KEY_OLD : EXTERNAL_APP_KEY_AT_RISK;
     return true;
 }
 
 /* In the order in which they are told; NO_KEY: the key has a newer write, or none. */
 enum group { LOST, BACK, AT_RISK, SAFE, UNDELETE, NO_KEY };
 
-static uint8_t group_of(const struct guest_key *key)
+static uint8_t group_of(const struct external_app_key *key)
 {
     static const uint8_t groups[] = {
-        [GUEST_KEY_SAFE] = SAFE,        [GUEST_KEY_AT_RISK] = AT_RISK, [GUEST_KEY_OLD] = AT_RISK,
-        [GUEST_KEY_GONE] = LOST,        [GUEST_KEY_WAS] = LOST,        [GUEST_KEY_BACK] = BACK,
-        [GUEST_KEY_UNDELETE] = UNDELETE};
+        [EXTERNAL_APP_KEY_SAFE] = SAFE,        [EXTERNAL_APP_KEY_AT_RISK] = AT_RISK,
+        [EXTERNAL_APP_KEY_OLD] = AT_RISK,      [EXTERNAL_APP_KEY_GONE] = LOST,
+        [EXTERNAL_APP_KEY_WAS] = LOST,         [EXTERNAL_APP_KEY_BACK] = BACK,
+        [EXTERNAL_APP_KEY_UNDELETE] = UNDELETE};
     return groups[key->state];
 }
 
@@ -108,7 +112,7 @@ static uint8_t group_of(const struct guest_key *key)
 /* One look at the writes, the newest first. */
 struct survey {
     const struct world *world;
-    const struct guest *guest;
+    const struct external_app *guest;
     uint64_t since_ns;
     uint32_t newest, count; /* writes that are looked at: the newest ones, and all */
     uint32_t skipped;       /* between those and the ones from before the last fault */
@@ -118,7 +122,7 @@ struct survey {
     uint16_t seen[SEEN_SLOTS]; /* a set of key and fault: the place of its newest lost write + 1 */
 };
 
-static struct guest_write write_at(const struct survey *survey, uint32_t place)
+static struct external_app_write write_at(const struct survey *survey, uint32_t place)
 {
     uint32_t back = place < survey->newest ? place : place + survey->skipped;
     return write_placed(survey->world, survey->guest, survey->guest->write_count - 1 - back);
@@ -146,27 +150,27 @@ static bool is_newest_lost(struct survey *survey, uint32_t place, const struct l
 }
 
 /* The key as the app found it after the fault that took this write. */
-static bool key_as_found(const struct world *world, const struct guest_write *row,
-                         uint64_t fault_ns, struct guest_key *key)
+static bool key_as_found(const struct world *world, const struct external_app_write *row,
+                         uint64_t fault_ns, struct external_app_key *key)
 {
     struct store_key found;
     if (!store_key_found(world, row->write, fault_ns, &found) || !found.lost)
         return false;
-    *key = (struct guest_key){.store = found.store,
-                              .key = found.key,
-                              .write = row->write,
-                              .acked_ns = row->acked_ms * MS_NS,
-                              .state = found.deleted ? GUEST_KEY_BACK
-                                       : found.there ? GUEST_KEY_WAS
-                                                     : GUEST_KEY_GONE,
-                              .rewritten = 1};
+    *key = (struct external_app_key){.store = found.store,
+                                     .key = found.key,
+                                     .write = row->write,
+                                     .acked_ns = row->acked_ms * MS_NS,
+                                     .state = found.deleted ? EXTERNAL_APP_KEY_BACK
+                                              : found.there ? EXTERNAL_APP_KEY_WAS
+                                                            : EXTERNAL_APP_KEY_GONE,
+                                     .rewritten = 1};
     return true;
 }
 
-static uint8_t group_at(struct survey *survey, uint32_t place, struct guest_key *key)
+static uint8_t group_at(struct survey *survey, uint32_t place, struct external_app_key *key)
 {
     const struct world *world = survey->world;
-    const struct guest_write row = write_at(survey, place);
+    const struct external_app_write row = write_at(survey, place);
     struct ledger_life life;
     if (!ledger_of(world, row.write, &life) || life.position == 0)
         return NO_KEY;
@@ -183,7 +187,7 @@ static uint8_t group_at(struct survey *survey, uint32_t place, struct guest_key 
 /* The newest writes, and those from before the last fault, however much the app wrote since. */
 static void survey_begin(struct survey *survey, const struct world *world, uint32_t guest)
 {
-    const struct guest *state = guest_of(world, guest);
+    const struct external_app *state = external_app_of(world, guest);
     uint64_t fault_ms = ledger_fault_ns(world, guest) / MS_NS;
     uint32_t before = fault_ms == 0 ? 0 : writes_before(world, state, fault_ms + 1);
     uint32_t after = state->write_count - before;
@@ -197,13 +201,14 @@ static void survey_begin(struct survey *survey, const struct world *world, uint3
     survey->seen_ready = false;
 }
 
-struct guest_key_counts guest_keys_since(const struct world *world, uint32_t guest,
-                                         uint64_t since_ns, struct guest_key *keys, uint32_t most)
+struct external_app_key_counts external_app_keys_since(const struct world *world, uint32_t guest,
+                                                       uint64_t since_ns,
+                                                       struct external_app_key *keys, uint32_t most)
 {
     uint32_t counts[NO_KEY + 1] = {0}, count = 0, rewritten = 0;
     uint8_t groups[2 * LOOKED_AT];
     struct survey survey;
-    struct guest_key key;
+    struct external_app_key key;
     survey_begin(&survey, world, guest);
     survey.since_ns = since_ns;
     for (uint32_t i = 0; i < survey.count; i++) {
@@ -216,36 +221,36 @@ struct guest_key_counts guest_keys_since(const struct world *world, uint32_t gue
         for (uint32_t i = 0; i < survey.count && count < most; i++)
             if (groups[i] == group)
                 group_at(&survey, i, &keys[count++]);
-    return (struct guest_key_counts){.all = counts[LOST] + counts[AT_RISK] + counts[SAFE],
-                                     .at_risk = counts[AT_RISK],
-                                     .lost = counts[LOST],
-                                     .back = counts[BACK],
-                                     .rewritten = rewritten,
-                                     .writes_lost = writes_lost,
-                                     .undelete = counts[UNDELETE]};
+    return (struct external_app_key_counts){.all = counts[LOST] + counts[AT_RISK] + counts[SAFE],
+                                            .at_risk = counts[AT_RISK],
+                                            .lost = counts[LOST],
+                                            .back = counts[BACK],
+                                            .rewritten = rewritten,
+                                            .writes_lost = writes_lost,
+                                            .undelete = counts[UNDELETE]};
 }
 
-struct guest_key_counts guest_keys(const struct world *world, uint32_t guest,
-                                   struct guest_key *keys, uint32_t most)
+struct external_app_key_counts external_app_keys(const struct world *world, uint32_t guest,
+                                                 struct external_app_key *keys, uint32_t most)
 {
-    return guest_keys_since(world, guest, 0, keys, most);
+    return external_app_keys_since(world, guest, 0, keys, most);
 }
 
-uint32_t guest_writes(const struct world *world, uint32_t guest, uint64_t before_ns,
-                      struct guest_key *keys, uint32_t most)
+uint32_t external_app_writes(const struct world *world, uint32_t guest, uint64_t before_ns,
+                             struct external_app_key *keys, uint32_t most)
 {
-    const struct guest *state = guest_of(world, guest);
+    const struct external_app *state = external_app_of(world, guest);
     uint64_t before_ms = before_ns / MS_NS + (before_ns % MS_NS != 0);
     uint32_t count = 0;
     for (uint32_t i = writes_before(world, state, before_ms); i > 0 && count < most; i--) {
-        const struct guest_write row = write_placed(world, state, i - 1);
+        const struct external_app_write row = write_placed(world, state, i - 1);
         struct ledger_life life;
         if (!ledger_of(world, row.write, &life) || life.position == 0)
             continue;
-        keys[count++] = (struct guest_key){.store = life.service,
-                                           .key = journal_entry(world, life.position)->key,
-                                           .write = row.write,
-                                           .acked_ns = row.acked_ms * MS_NS};
+        keys[count++] = (struct external_app_key){.store = life.service,
+                                                  .key = journal_entry(world, life.position)->key,
+                                                  .write = row.write,
+                                                  .acked_ns = row.acked_ms * MS_NS};
     }
     return count;
 }

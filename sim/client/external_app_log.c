@@ -5,14 +5,14 @@
 
 #include "sim/net/redis_string.h"
 
-static struct guest_note *said_at(struct guest *guest, uint64_t place)
+static struct external_app_note *said_at(struct external_app *guest, uint64_t place)
 {
-    return &guest->said[place % GUEST_SAID];
+    return &guest->said[place % EXTERNAL_APP_SAID];
 }
 
-const char *guest_program(const struct world *world, uint32_t guest)
+const char *external_app_program(const struct world *world, uint32_t guest)
 {
-    return guest_of(world, guest)->program;
+    return external_app_of(world, guest)->program;
 }
 
 /* Letters that a terminal shows; others are a dot. */
@@ -35,20 +35,21 @@ static void word_add(struct text *text, struct string word)
     text->used += bytes;
 }
 
-bool guest_said(const struct world *world, uint32_t guest, uint32_t i, struct guest_said *said)
+bool external_app_said(const struct world *world, uint32_t guest, uint32_t i,
+                       struct external_app_said *said)
 {
-    struct guest *state = guest_of(world, guest);
-    if (i >= GUEST_SAID || i >= state->said_count)
+    struct external_app *state = external_app_of(world, guest);
+    if (i >= EXTERNAL_APP_SAID || i >= state->said_count)
         return false;
-    const struct guest_note *note = said_at(state, state->said_count - 1 - i);
-    *said = (struct guest_said){
+    const struct external_app_note *note = said_at(state, state->said_count - 1 - i);
+    *said = (struct external_app_said){
         .asked_ns = note->asked_ns, .answered_ns = note->answered_ns, .blocks = note->blocks};
     memcpy(said->answer, note->answer, sizeof said->answer);
     struct text text = TEXT(said->words);
     const char *at = note->words, *end = at + note->bytes;
     struct string word; /* The text is full before it reaches the end of a word that was cut. */
-    for (uint32_t k = 0; k < GUEST_REQUEST_WORDS && !text.cut && string_next(&at, end, &word);
-         k++) {
+    for (uint32_t k = 0;
+         k < EXTERNAL_APP_REQUEST_WORDS && !text.cut && string_next(&at, end, &word); k++) {
         if (k > 0 && text.used + 1 < text.bytes)
             said->words[text.used++] = ' ';
         word_add(&text, word);
@@ -57,7 +58,7 @@ bool guest_said(const struct world *world, uint32_t guest, uint32_t i, struct gu
 }
 
 /* CLIENT SETNAME shop; CLIENT SETINFO LIB-NAME ioredis, LIB-VER 5.6.1 */
-static void program_note(struct guest *guest, const struct string words[4], uint32_t count)
+static void program_note(struct external_app *guest, const struct string words[4], uint32_t count)
 {
     struct text text = TEXT(guest->program);
     if (count < 3)
@@ -75,12 +76,12 @@ static void program_note(struct guest *guest, const struct string words[4], uint
     }
 }
 
-void guest_note_said(struct world *world, uint32_t id, uint32_t number,
-                     const struct guest_request *request)
+void external_app_note_said(struct world *world, uint32_t id, uint32_t number,
+                            const struct external_app_request *request)
 {
-    struct guest *guest = guest_of(world, id);
-    struct guest_line *line = guest_line(world, id, number);
-    struct guest_note *said = said_at(guest, guest->said_count++);
+    struct external_app *guest = external_app_of(world, id);
+    struct external_app_line *line = external_app_line(world, id, number);
+    struct external_app_note *said = said_at(guest, guest->said_count++);
     uint32_t bytes = request->verb == VERB_SECRET ? string_packed_bytes(request->words[0].bytes)
                                                   : request->packed.bytes;
     said->asked_ns = world->now_ns;
@@ -88,7 +89,7 @@ void guest_note_said(struct world *world, uint32_t id, uint32_t number,
     said->place = line->asked;
     said->line = number;
     said->blocks = request->verb == VERB_BLOCKS;
-    said->bytes = bytes < GUEST_NOTE_BYTES ? bytes : GUEST_NOTE_BYTES;
+    said->bytes = bytes < EXTERNAL_APP_NOTE_BYTES ? bytes : EXTERNAL_APP_NOTE_BYTES;
     said->answer[0] = '\0';
     memcpy(said->words, request->packed.at, said->bytes);
     line->said_count = (uint32_t)guest->said_count;
@@ -96,21 +97,21 @@ void guest_note_said(struct world *world, uint32_t id, uint32_t number,
         program_note(guest, request->words, request->count);
 }
 
-void guest_note_silent(struct world *world, uint32_t id)
+void external_app_note_silent(struct world *world, uint32_t id)
 {
-    struct guest *guest = guest_of(world, id);
+    struct external_app *guest = external_app_of(world, id);
     said_at(guest, guest->said_count - 1)->answered_ns = world->now_ns;
 }
 
 /* The oldest request of a connection that has no answer yet.  The search passes over what came
  * after the connection's last request, and over its other unanswered ones. */
-static struct guest_note *said_find(struct guest *guest, const struct guest_line *line,
-                                    uint32_t number)
+static struct external_app_note *said_find(struct external_app *guest,
+                                           const struct external_app_line *line, uint32_t number)
 {
     uint64_t newer = (uint32_t)((uint32_t)guest->said_count - line->said_count) +
                      (line->asked - line->answered - 1);
-    for (; newer < GUEST_SAID && newer < guest->said_count; newer++) {
-        struct guest_note *said = said_at(guest, guest->said_count - 1 - newer);
+    for (; newer < EXTERNAL_APP_SAID && newer < guest->said_count; newer++) {
+        struct external_app_note *said = said_at(guest, guest->said_count - 1 - newer);
         if (said->line == number && said->place == line->answered)
             return said;
     }
@@ -139,29 +140,30 @@ static void answer_words(struct text *text, const char *at, uint32_t bytes)
     }
 }
 
-void guest_note_answer(struct world *world, uint32_t id, uint32_t number, struct string answer)
+void external_app_note_answer(struct world *world, uint32_t id, uint32_t number,
+                              struct string answer)
 {
-    struct guest *guest = guest_of(world, id);
-    struct guest_note *said = said_find(guest, guest_line(world, id, number), number);
+    struct external_app *guest = external_app_of(world, id);
+    struct external_app_note *said = said_find(guest, external_app_line(world, id, number), number);
     if (said == NULL || answer.at == NULL)
         return;
     said->answered_ns = world->now_ns;
     answer_words(&TEXT(said->answer), answer.at, answer.bytes);
 }
 
-void guest_note_number(struct world *world, uint32_t id, uint32_t from, uint32_t to)
+void external_app_note_number(struct world *world, uint32_t id, uint32_t from, uint32_t to)
 {
-    struct guest *guest = guest_of(world, id);
-    for (uint32_t i = 0; i < GUEST_SAID; i++)
+    struct external_app *guest = external_app_of(world, id);
+    for (uint32_t i = 0; i < EXTERNAL_APP_SAID; i++)
         if (guest->said[i].line == from)
             guest->said[i].line = to;
 }
 
-void guest_note_end(struct world *world, uint32_t id, uint32_t number, const char *words)
+void external_app_note_end(struct world *world, uint32_t id, uint32_t number, const char *words)
 {
-    struct guest *guest = guest_of(world, id);
-    for (uint64_t i = guest->said_count; i > 0 && guest->said_count - i < GUEST_SAID; i--) {
-        struct guest_note *said = said_at(guest, i - 1);
+    struct external_app *guest = external_app_of(world, id);
+    for (uint64_t i = guest->said_count; i > 0 && guest->said_count - i < EXTERNAL_APP_SAID; i--) {
+        struct external_app_note *said = said_at(guest, i - 1);
         if (said->line != number)
             continue;
         said->line = 0; /* another connection may get the number */

@@ -7,54 +7,59 @@
 #include "sim/client/external_app.h"
 
 /* CLIENT REPLY: the app wants no answers, or none to its next request. */
-enum guest_mute { GUEST_HEARS_ALL, GUEST_HEARS_NOTHING, GUEST_SKIPS_NEXT };
+enum external_app_mute {
+    EXTERNAL_APP_HEARS_ALL,
+    EXTERNAL_APP_HEARS_NOTHING,
+    EXTERNAL_APP_SKIPS_NEXT
+};
 
 /* A connection of the app. */
-struct guest_line {
+struct external_app_line {
     uint32_t connection; /* 0: it is closed */
     uint32_t to;
     uint64_t asked, answered; /* requests */
     struct vector unsent;     /* struct message: the socket had no room, or more is to come */
-    uint32_t writes;          /* GUEST_PIPES or GUEST_WRITES: more is to come in this write() */
-    uint32_t mute;            /* enum guest_mute */
-    uint32_t closes;          /* 1: once the last answer is there */
-    uint32_t greetings;       /* its first requests, as far as they only set the connection up */
-    uint32_t patient;         /* unanswered requests that may wait: BLPOP, and those behind it */
-    uint32_t said_count;      /* that of the guest after its last request, the lower half */
-    uint32_t subscribed;      /* 1: it sent a SUBSCRIBE of any kind */
-    uint32_t listens;         /* 1: to a channel, or as a MONITOR */
+    uint32_t
+        writes;    /* EXTERNAL_APP_PIPES or EXTERNAL_APP_WRITES: more is to come in this write() */
+    uint32_t mute; /* enum external_app_mute */
+    uint32_t closes;     /* 1: once the last answer is there */
+    uint32_t greetings;  /* its first requests, as far as they only set the connection up */
+    uint32_t patient;    /* unanswered requests that may wait: BLPOP, and those behind it */
+    uint32_t said_count; /* that of the guest after its last request, the lower half */
+    uint32_t subscribed; /* 1: it sent a SUBSCRIBE of any kind */
+    uint32_t listens;    /* 1: to a channel, or as a MONITOR */
 };
 
 /* A write that it was told OK for. */
-struct guest_write {
+struct external_app_write {
     uint32_t write;
     uint32_t acked_ms;
 };
 
 /* Writes with consecutive numbers that got their OK in the same millisecond. */
-struct guest_run {
-    struct guest_write first;
+struct external_app_run {
+    struct external_app_write first;
     uint32_t place; /* of the first among all writes of the guest */
 };
 
-/* A request as it was packed, cut: enough for GUEST_SAID_BYTES of text.  Nearly all are forgotten
- * before a screen asks, so guest_said makes the text. */
-#define GUEST_NOTE_BYTES (GUEST_SAID_BYTES + 12u)
-struct guest_note {
+/* A request as it was packed, cut: enough for EXTERNAL_APP_SAID_BYTES of text.  Nearly all are
+ * forgotten before a screen asks, so external_app_said makes the text. */
+#define EXTERNAL_APP_NOTE_BYTES (EXTERNAL_APP_SAID_BYTES + 12u)
+struct external_app_note {
     uint64_t asked_ns, answered_ns;
     uint64_t place;  /* among the requests of its connection */
     uint32_t line;   /* the connection's number */
-    uint32_t blocks; /* as in struct guest_said */
+    uint32_t blocks; /* as in struct external_app_said */
     uint32_t bytes;  /* of `words` */
-    char words[GUEST_NOTE_BYTES];
-    char answer[GUEST_ANSWER_BYTES];
+    char words[EXTERNAL_APP_NOTE_BYTES];
+    char answer[EXTERNAL_APP_ANSWER_BYTES];
 };
 
-#define GUEST_SAID 64u
+#define EXTERNAL_APP_SAID 64u
 
-struct guest {
-    struct vector lines;  /* struct guest_line, by number - 1 */
-    struct vector writes; /* struct guest_run, in the order of their OKs */
+struct external_app {
+    struct vector lines;  /* struct external_app_line, by number - 1 */
+    struct vector writes; /* struct external_app_run, in the order of their OKs */
     uint64_t connections; /* open ones */
     uint64_t commands, acked, refused, timed_out, in_flight;
     uint64_t broken;     /* connections that were refused, reset or given up */
@@ -66,23 +71,24 @@ struct guest {
     uint32_t write_count; /* in all of `writes` */
     uint32_t unused;
     char program[48];
-    struct guest_note said[GUEST_SAID];
+    struct external_app_note said[EXTERNAL_APP_SAID];
 };
 
-static inline struct guest *guest_of(const struct world *world, uint32_t id)
+static inline struct external_app *external_app_of(const struct world *world, uint32_t id)
 {
     return component_state(world, id);
 }
-static inline struct guest_line *guest_line(const struct world *world, uint32_t id, uint32_t number)
+static inline struct external_app_line *external_app_line(const struct world *world, uint32_t id,
+                                                          uint32_t number)
 {
-    const struct guest *guest = guest_of(world, id);
+    const struct external_app *guest = external_app_of(world, id);
     return number == 0 || number > guest->lines.count
                ? NULL
                : vector_at(&world->region, &guest->lines, number - 1);
 }
 
 /* The commands that mean something to the app's side. */
-enum guest_verb {
+enum external_app_verb {
     VERB_OTHER,
     VERB_SECRET, /* its words may have a password */
     VERB_CLIENT,
@@ -94,39 +100,44 @@ enum guest_verb {
 };
 
 /* A request, taken apart once. */
-#define GUEST_REQUEST_WORDS 4u
-struct guest_request {
-    struct string packed;                     /* all its words */
-    struct string words[GUEST_REQUEST_WORDS]; /* its name; of CLIENT the first words */
-    uint32_t count;       /* of CLIENT: of all words; else 1, or 0 without any */
-    enum guest_verb verb; /* XREAD with BLOCK is VERB_BLOCKS */
+#define EXTERNAL_APP_REQUEST_WORDS 4u
+struct external_app_request {
+    struct string packed;                            /* all its words */
+    struct string words[EXTERNAL_APP_REQUEST_WORDS]; /* its name; of CLIENT the first words */
+    uint32_t count;              /* of CLIENT: of all words; else 1, or 0 without any */
+    enum external_app_verb verb; /* XREAD with BLOCK is VERB_BLOCKS */
 };
 
 /* --- external_app_keys.c --- */
 /* The app is told OK for this write now. */
-void guest_write_add(struct world *world, struct guest *guest, uint32_t write);
+void external_app_write_add(struct world *world, struct external_app *guest, uint32_t write);
 
 /* --- external_app_log.c
  * -------------------------------------------------------------------------------
  */
-void guest_note_said(struct world *world, uint32_t id, uint32_t number,
-                     const struct guest_request *request);
+void external_app_note_said(struct world *world, uint32_t id, uint32_t number,
+                            const struct external_app_request *request);
 /* answer.at is NULL if the message had no bytes of RESP. */
-void guest_note_answer(struct world *world, uint32_t id, uint32_t number, struct string answer);
+void external_app_note_answer(struct world *world, uint32_t id, uint32_t number,
+                              struct string answer);
 /* Its last request has no answer. */
-void guest_note_silent(struct world *world, uint32_t id);
+void external_app_note_silent(struct world *world, uint32_t id);
 /* A connection goes on with another number. */
-void guest_note_number(struct world *world, uint32_t id, uint32_t from, uint32_t to);
+void external_app_note_number(struct world *world, uint32_t id, uint32_t from, uint32_t to);
 /* The connection ended: what had no answer gets these words. */
-void guest_note_end(struct world *world, uint32_t id, uint32_t number, const char *words);
+void external_app_note_end(struct world *world, uint32_t id, uint32_t number, const char *words);
 
 /* --- external_app_connections.c: what a connection is used for --- */
-void guest_request_read(struct guest_request *request, const struct guest_input *input);
+void external_app_request_read(struct external_app_request *request,
+                               const struct external_app_input *input);
 /* Before the request is counted in `asked`. */
-void guest_line_asks(struct guest_line *line, const struct guest_request *request);
+void external_app_line_asks(struct external_app_line *line,
+                            const struct external_app_request *request);
 /* Before the answer is counted in `answered`.  True: it is an error that a real Redis of this
  * version gives, too, while a library tries out what the server can do. */
-bool guest_line_hears(struct guest *guest, struct guest_line *line, struct string answer);
-void guest_line_probe(struct world *world, uint32_t id, const struct guest_line *line);
+bool external_app_line_hears(struct external_app *guest, struct external_app_line *line,
+                             struct string answer);
+void external_app_line_probe(struct world *world, uint32_t id,
+                             const struct external_app_line *line);
 
 #endif

@@ -6,7 +6,7 @@
 #include "sim/client/pool_idle.h"
 
 /* Calls that began with the cures end with them, even when they are switched off. */
-static bool direct_is_possible(const struct world *world, uint32_t id)
+static bool fast_path_is_possible(const struct world *world, uint32_t id)
 {
     const struct client *c = client_of(world, id);
     bool one_target = c->people.count == 0 && !c->by_slots && !c->nowhere;
@@ -27,7 +27,7 @@ void asking_read(struct world *world, uint32_t id)
     uint64_t op = parameter_get(world, id, CLIENT_OP);
     uint32_t bytes = (uint32_t)parameter_get(world, id, CLIENT_VALUE);
     const struct operation *brought = client_operation(op);
-    struct asking asking = {.direct = direct_is_possible(world, id)};
+    struct asking asking = {.direct = fast_path_is_possible(world, id)};
     if (brought) {
         asking.type = brought->message;
         asking.value_bytes = brought->bytes != 0 ? brought->bytes : bytes;
@@ -103,7 +103,7 @@ static inline bool timer_is_early_enough(const struct world *world, uint32_t id,
                                                 parameter_get(world, id, CLIENT_TIMEOUT));
 }
 
-void direct_settle(struct world *world, uint32_t id)
+void fast_path_settle(struct world *world, uint32_t id)
 {
     struct client *c = client_of(world, id);
     if (c->state != CLIENT_RUNNING)
@@ -152,7 +152,7 @@ static inline void answered(struct world *world, uint32_t id, struct client *c, 
         arrival_users_done(world, id, users);
 }
 
-bool direct_readable(struct world *world, uint32_t id, uint32_t socket)
+bool fast_path_readable(struct world *world, uint32_t id, uint32_t socket)
 {
     struct client *c = client_of(world, id);
     uint32_t place = quic_is(socket) ? 0 : (uint32_t)tcp_cookie(world, socket, id);

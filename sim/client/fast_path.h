@@ -20,9 +20,9 @@ struct asking {
 };
 
 void asking_read(struct world *world, uint32_t id);
-void direct_settle(struct world *world, uint32_t id); /* as pool_settle */
+void fast_path_settle(struct world *world, uint32_t id); /* as pool_settle */
 /* SOCKET_READABLE: as pool_socket.  True: nothing is left to settle. */
-bool direct_readable(struct world *world, uint32_t id, uint32_t socket);
+bool fast_path_readable(struct world *world, uint32_t id, uint32_t socket);
 
 /* pool.c: a message came on the connection of this place. */
 struct message;

@@ -77,7 +77,7 @@ static void view_jumps(struct world *world, uint32_t id, uint32_t number, uint64
     }
     if (number != 1)
         return;
-    phone->shown = (moves < SIGHT_MOVES ? phone->shown << moves : 0) | shown;
+    phone->shown = (moves < USER_VIEW_MOVES ? phone->shown << moves : 0) | shown;
     phone->late_ns = shown ? world->now_ns - move_ns : phone->late_ns;
 }
 
@@ -141,7 +141,7 @@ void location_opened(struct world *world, uint32_t id, uint32_t number)
 void location_due(struct world *world, uint32_t id, uint32_t number)
 {
     const struct member *m = member_at(world, client_of(world, id), number);
-    dark_due(world, id);
+    outage_seconds_due(world, id);
     member_wait(world, id, number, parameter_get(world, id, CLIENT_INTERVAL));
     if (m->state == MEMBER_RESTING)
         member_connect(world, id, number);
@@ -191,7 +191,8 @@ static void answered(struct world *world, uint32_t id, uint32_t number,
     if (message->type == POSITION)
         seen(world, id, number, message);
     if (polls && message->type == POSITION)
-        dark_ended(world, id, member_at(world, client_of(world, id), number)->since_ns, true);
+        outage_seconds_ended(world, id, member_at(world, client_of(world, id), number)->since_ns,
+                             true);
     if (message->type != POSITION) {
         member_lost(world, id, number);
         return;

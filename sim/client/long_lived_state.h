@@ -21,11 +21,11 @@ struct crowd {
     struct row_list connecting;
     uint32_t trying, gave_up; /* member_set_state() counts these. */
     uint64_t connected_max, disconnects;
-    uint64_t send_rate;             /* that their next messages were reckoned at */
-    uint64_t messages;              /* sent so far */
-    uint64_t numbered;              /* messages of all that share its rooms */
-    struct histogram connect_times; /* from the beginning of an attempt to the 101 */
-    struct tenths opened, expected; /* connections; deliveries that its messages are to make */
+    uint64_t send_rate;                  /* that their next messages were reckoned at */
+    uint64_t messages;                   /* sent so far */
+    uint64_t numbered;                   /* messages of all that share its rooms */
+    struct histogram connect_times;      /* from the beginning of an attempt to the 101 */
+    struct rate_window opened, expected; /* connections; deliveries that its messages are to make */
     struct followed followed;
 
     /* recovery.c */

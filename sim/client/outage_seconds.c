@@ -9,7 +9,7 @@ static bool second_is_dark(const struct due_second *second)
     return 2 * second->acked < second->due;
 }
 
-static void second_passes(struct dark *dark)
+static void second_passes(struct outage_seconds *dark)
 {
     if (dark->now.due == 0 && dark->now.acked == 0)
         dark->now.due = dark->waiting;
@@ -23,7 +23,7 @@ static void second_passes(struct dark *dark)
 }
 
 /* After a second in which nothing happened each is like it. */
-COLD static void seconds_pass(struct dark *dark, uint64_t second)
+COLD static void seconds_pass(struct outage_seconds *dark, uint64_t second)
 {
     for (unsigned i = 0; i < 2 && dark->second < second; i++)
         second_passes(dark);
@@ -34,27 +34,28 @@ COLD static void seconds_pass(struct dark *dark, uint64_t second)
     dark->second = second;
 }
 
-static inline void dark_reach(struct dark *dark, uint64_t second)
+static inline void outage_seconds_reach(struct outage_seconds *dark, uint64_t second)
 {
     if (dark->second != second)
         seconds_pass(dark, second);
 }
 
-struct dark *dark_of_all(const struct world *world)
+struct outage_seconds *outage_seconds_of_all(const struct world *world)
 {
     return component_state(world, world->self);
 }
 
-static inline void due(struct dark *dark, uint64_t second)
+static inline void due(struct outage_seconds *dark, uint64_t second)
 {
-    dark_reach(dark, second);
+    outage_seconds_reach(dark, second);
     dark->now.due++;
     dark->now.open++;
 }
 
-static inline void ended(struct dark *dark, uint64_t second, uint64_t due_second, bool acked)
+static inline void ended(struct outage_seconds *dark, uint64_t second, uint64_t due_second,
+                         bool acked)
 {
-    dark_reach(dark, second);
+    outage_seconds_reach(dark, second);
     struct due_second *of = due_second == second       ? &dark->now
                             : due_second + 1 == second ? &dark->before
                                                        : NULL;
@@ -64,27 +65,27 @@ static inline void ended(struct dark *dark, uint64_t second, uint64_t due_second
         (of != NULL ? of : &dark->now)->acked++;
 }
 
-/* dark_follow, when a request has begun or ended and both are at the present second. */
+/* outage_seconds_follow, when a request has begun or ended and both are at the present second. */
 static inline void follow_users(struct world *world, uint32_t client, struct client *c)
 {
     bool closed = client_closed_loop(world, client);
     if (!closed && c->dark.waiting == 0)
         return;
     if (c->is_crowd) {
-        dark_follow(world, client);
+        outage_seconds_follow(world, client);
         return;
     }
     uint64_t waiting = closed && c->state == CLIENT_RUNNING ? c->in_flight : 0;
-    dark_of_all(world)->waiting += waiting - c->dark.waiting;
+    outage_seconds_of_all(world)->waiting += waiting - c->dark.waiting;
     c->dark.waiting = waiting;
 }
 
-void dark_due(struct world *world, uint32_t client)
+void outage_seconds_due(struct world *world, uint32_t client)
 {
     struct client *c = client_of(world, client);
     uint64_t second = world->now_ns / SECOND_NS;
     due(&c->dark, second);
-    due(dark_of_all(world), second);
+    due(outage_seconds_of_all(world), second);
     downtime_record_request(world, client);
     if (client_closed_loop(world, client))
         follow_users(world, client, c);
@@ -95,15 +96,15 @@ COLD static void ended_anyhow(struct world *world, uint32_t client, uint64_t due
     struct client *c = client_of(world, client);
     uint64_t second = world->now_ns / SECOND_NS;
     ended(&c->dark, second, due_ns / SECOND_NS, acked);
-    ended(dark_of_all(world), second, due_ns / SECOND_NS, acked);
+    ended(outage_seconds_of_all(world), second, due_ns / SECOND_NS, acked);
     follow_users(world, client, c);
 }
 
 /* Most are acked in the second in which they were due. */
-void dark_ended(struct world *world, uint32_t client, uint64_t due_ns, bool acked)
+void outage_seconds_ended(struct world *world, uint32_t client, uint64_t due_ns, bool acked)
 {
     struct client *c = client_of(world, client);
-    struct dark *all = dark_of_all(world);
+    struct outage_seconds *all = outage_seconds_of_all(world);
     uint64_t begin_ns = c->dark.second * SECOND_NS;
     if (acked)
         downtime_record_success(world, due_ns);
@@ -121,17 +122,17 @@ void dark_ended(struct world *world, uint32_t client, uint64_t due_ns, bool acke
     follow_users(world, client, c);
 }
 
-COLD void dark_follow(struct world *world, uint32_t client)
+COLD void outage_seconds_follow(struct world *world, uint32_t client)
 {
     struct client *c = client_of(world, client);
-    struct dark *dark = &c->dark, *all = dark_of_all(world);
+    struct outage_seconds *dark = &c->dark, *all = outage_seconds_of_all(world);
     bool runs = c->state == CLIENT_RUNNING;
     bool polls = c->crowd.is_location && c->crowd.mode == CLIENT_POLLS;
     uint64_t waiting = runs && !c->is_crowd && client_closed_loop(world, client) ? c->in_flight : 0;
     uint64_t staying = runs && c->is_crowd && !polls ? c->crowd.begun : 0;
     uint64_t stand = c->connected < staying ? c->connected : staying;
-    dark_reach(dark, world->now_ns / SECOND_NS);
-    dark_reach(all, dark->second);
+    outage_seconds_reach(dark, world->now_ns / SECOND_NS);
+    outage_seconds_reach(all, dark->second);
     all->waiting += waiting - dark->waiting;
     all->staying += staying - dark->staying;
     all->stand += stand - dark->stand;
@@ -143,20 +144,20 @@ COLD void dark_follow(struct world *world, uint32_t client)
         downtime_record_stopped_client(world, client);
 }
 
-uint64_t dark_ns(const struct world *world, const struct dark *dark)
+uint64_t outage_seconds_ns(const struct world *world, const struct outage_seconds *dark)
 {
-    struct dark now = *dark;
-    dark_reach(&now, world->now_ns / SECOND_NS);
+    struct outage_seconds now = *dark;
+    outage_seconds_reach(&now, world->now_ns / SECOND_NS);
     /* Enough of the last second's requests have failed: whatever becomes of the others. */
     const struct due_second best = {now.before.due, now.before.acked + now.before.open, 0};
     return (now.seconds + second_is_dark(&best)) * SECOND_NS;
 }
 
-uint64_t dark_live_ns(const struct world *world)
+uint64_t outage_seconds_live_ns(const struct world *world)
 {
-    struct dark now = *dark_of_all(world), next;
-    uint64_t judged_ns = dark_ns(world, &now);
-    dark_reach(&now, world->now_ns / SECOND_NS);
+    struct outage_seconds now = *outage_seconds_of_all(world), next;
+    uint64_t judged_ns = outage_seconds_ns(world, &now);
+    outage_seconds_reach(&now, world->now_ns / SECOND_NS);
     next = now;
     second_passes(&next);
     /* Responses that are merely slow keep arriving, and may still rescue the previous second. */
@@ -167,11 +168,11 @@ uint64_t dark_live_ns(const struct world *world)
                : judged_ns;
 }
 
-bool dark_now(const struct world *world, uint32_t client)
+bool outage_seconds_now(const struct world *world, uint32_t client)
 {
     const struct client *c = client_of(world, client);
-    struct dark now = c->dark;
-    dark_reach(&now, world->now_ns / SECOND_NS);
+    struct outage_seconds now = c->dark;
+    outage_seconds_reach(&now, world->now_ns / SECOND_NS);
     if (now.staying)
         return now.was && now.stand == 0;
     uint64_t due = now.before.due + now.now.due, open = now.before.open + now.now.open;

@@ -21,7 +21,7 @@ struct due_second {
 };
 
 /* Of a client, or of all of them. */
-struct dark {
+struct outage_seconds {
     uint64_t seconds; /* judged dark so far */
     uint64_t second;  /* the number of the present one */
     uint64_t was;     /* 1: the last one that was judged was dark */
@@ -31,18 +31,18 @@ struct dark {
 };
 
 /* The state of the component world->self. */
-struct dark *dark_of_all(const struct world *world);
+struct outage_seconds *outage_seconds_of_all(const struct world *world);
 
-void dark_due(struct world *world, uint32_t client);
+void outage_seconds_due(struct world *world, uint32_t client);
 /* A request that was due then has ended. */
-void dark_ended(struct world *world, uint32_t client, uint64_t due_ns, bool acked);
+void outage_seconds_ended(struct world *world, uint32_t client, uint64_t due_ns, bool acked);
 /* How many of a client's users wait, and of its connections should be open and are. */
-void dark_follow(struct world *world, uint32_t client);
-uint64_t dark_ns(const struct world *world, const struct dark *dark);
-/* For a running counter: dark_ns of all clients, plus the part of a continuing outage that has not
- * been judged yet. */
-uint64_t dark_live_ns(const struct world *world);
+void outage_seconds_follow(struct world *world, uint32_t client);
+uint64_t outage_seconds_ns(const struct world *world, const struct outage_seconds *dark);
+/* For a running counter: outage_seconds_ns of all clients, plus the part of a continuing outage
+ * that has not been judged yet. */
+uint64_t outage_seconds_live_ns(const struct world *world);
 /* For a second it has got no OK, though requests ended; or none of its connections is open. */
-bool dark_now(const struct world *world, uint32_t client);
+bool outage_seconds_now(const struct world *world, uint32_t client);
 
 #endif

@@ -405,7 +405,7 @@ COLD void pool_heard(struct world *world, uint32_t id, uint32_t place,
         pool_opened(world, id, place);
         break;
     case HEARD_BAD:
-        cures_of(world, id)->status = 400;
+        mitigations_of(world, id)->status = 400;
         pool_failed(world, id, place, REQUEST_STATUS);
         break;
     case HEARD_ANSWER:

@@ -12,7 +12,7 @@ static void count_error(struct world *world, uint32_t id, unsigned error)
     const char *brokers = parameter_text(world, id, CLIENT_TO);
     char name[NAME_BYTES] = "";
     text_list_next(&brokers, name, sizeof name);
-    cures_count_failure(world, id, name, error, false);
+    mitigations_count_failure(world, id, name, error, false);
 }
 
 static void records_ended(const struct sender *s, struct producer_result *result)

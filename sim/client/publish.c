@@ -28,7 +28,7 @@ bool publish_is_blind(const struct world *world, uint32_t id)
 void publish_connected(struct world *world, uint32_t id, const struct place *place)
 {
     const struct message header = amqp_message(AMQP_HEADER);
-    track_open(world, place->on.socket);
+    message_tracking_open(world, place->on.socket);
     tcp_send(world, place->on.socket, id, &header);
 }
 
@@ -58,8 +58,9 @@ bool publish_ask(struct world *world, uint32_t id, struct place *place, uint32_t
     if (!tcp_send(world, place->on.socket, id, &message))
         return false;
     if (blind && component_at(world, place->on.to)->kind == KIND_RABBITMQ) {
-        track_publish(world, raft_root(world, place->on.to), message.amqp.write);
-        track_put(world, place->on.socket, TRACK_TO_BROKER, message.amqp.write);
+        message_tracking_publish(world, raft_root(world, place->on.to), message.amqp.write);
+        message_tracking_put(world, place->on.socket, MESSAGE_TRACKING_TO_BROKER,
+                             message.amqp.write);
     }
     return true;
 }

@@ -97,8 +97,8 @@ COLD static void request_try(struct world *world, uint32_t id, uint32_t request)
     struct request *r = request_at(world, request);
     if (c->pools.cures.on != 0) {
         const char *to = parameter_text(world, id, CLIENT_TO);
-        uint32_t gate = cure_gate(world, id, to[0] != 0 ? to : client_via(world, id));
-        r->call = cure_call(world, id, gate, request, r->tries);
+        uint32_t gate = mitigation_gate(world, id, to[0] != 0 ? to : client_via(world, id));
+        r->call = mitigation_call(world, id, gate, request, r->tries);
         request_hold(world, id, request);
         return;
     }
@@ -122,7 +122,7 @@ void request_due(struct world *world, uint32_t id, bool user)
         r->person = people_take(world, id);
     c->sent++;
     c->in_flight++;
-    dark_due(world, id);
+    outage_seconds_due(world, id);
     r->write = c->asking.writes ? ledger_write(world, id) : 0;
     request_identify(world, id, r);
     if (r->write != 0)
@@ -191,7 +191,7 @@ static void request_end_delay(struct world *world, uint32_t id, uint32_t request
         request_reconnect_visitor(world, id);
         return;
     }
-    if (!cures_are_on(world, id))
+    if (!mitigations_are_on(world, id))
         request_count_retry(world, id, r, r->tries + 1);
     request_try(world, id, request);
 }
@@ -225,12 +225,12 @@ COLD static void request_end(struct world *world, uint32_t id, uint32_t request,
     uint64_t write = r->write;
     c->in_flight--;
     if (r->call != 0 && how == REQUEST_ACKED)
-        cure_answered(world, id, r->call, 0);
+        mitigation_answered(world, id, r->call, 0);
     else if (r->call != 0)
-        cure_drop(world, id, r->call);
+        mitigation_drop(world, id, r->call);
     if (c->people.count != 0 && r->person != 0)
         people_rest(world, id, r->person);
-    dark_ended(world, id, r->due_ns, how == REQUEST_ACKED);
+    outage_seconds_ended(world, id, r->due_ns, how == REQUEST_ACKED);
     if (request_is_refused(how) || how == REQUEST_TIMED_OUT)
         speak_count_failure(world, id, r, how);
     if (request_is_refused(how))
@@ -275,7 +275,7 @@ uint32_t request_ack(struct world *world, uint32_t id, uint32_t request, uint32_
         return user;
     }
     c->in_flight--;
-    dark_ended(world, id, r->due_ns, true);
+    outage_seconds_ended(world, id, r->due_ns, true);
     slab_give(&world->region, SLAB_REQUEST, request);
     return user;
 }
@@ -288,8 +288,8 @@ static uint32_t cured_fails(struct world *world, uint32_t id, uint32_t request,
 {
     struct request *r = request_at(world, request);
     uint32_t user = r->user;
-    enum cure_end end = cure_answered(world, id, r->call, how);
-    if (end == CURE_RETRIED) {
+    enum mitigation_end end = mitigation_answered(world, id, r->call, how);
+    if (end == MITIGATION_RETRIED) {
         request_hold(world, id, request);
         if (r->write != 0)
             trace(world, id, TRACE_ATTEMPT_ENDED, r->write,
@@ -298,7 +298,8 @@ static uint32_t cured_fails(struct world *world, uint32_t id, uint32_t request,
     }
     r->call = 0;
     request_end(world, id, request,
-                end == CURE_WITHHELD && r->write == 0 ? (enum request_outcome)REFUSED_BUDGET : how);
+                end == MITIGATION_WITHHELD && r->write == 0 ? (enum request_outcome)REFUSED_BUDGET
+                                                            : how);
     return user;
 }
 
@@ -309,7 +310,7 @@ static void take_turn(struct world *world, uint32_t id, const struct cure_turn *
     struct request *r = request_at(world, request);
     uint32_t users = r->user;
     r->tries = turn->tries;
-    if (turn->step == CURE_SEND) {
+    if (turn->step == MITIGATION_SEND) {
         if (r->tries > 1)
             request_count_retry(world, id, r, r->tries);
         request_send(world, id, request);
@@ -318,11 +319,11 @@ static void take_turn(struct world *world, uint32_t id, const struct cure_turn *
     }
     row_list_take_out(list_links(world), r->state == REQUEST_HELD ? &c->delayed : &c->open,
                       request);
-    if (turn->step == CURE_TIMED) {
+    if (turn->step == MITIGATION_TIMED) {
         r->state = REQUEST_GATED;
         r->attempt_ns = world->now_ns;
         row_list_put_last(list_links(world), &c->open, request);
-    } else if (turn->step == CURE_AGAIN) {
+    } else if (turn->step == MITIGATION_AGAIN) {
         request_hold(world, id, request);
     } else {
         r->call = 0;
@@ -334,7 +335,7 @@ static void take_turn(struct world *world, uint32_t id, const struct cure_turn *
 
 void request_take_turns(struct world *world, uint32_t id)
 {
-    for (struct cure_turn turn; cure_next(world, id, &turn);)
+    for (struct cure_turn turn; mitigation_next(world, id, &turn);)
         take_turn(world, id, &turn);
 }
 
@@ -356,7 +357,7 @@ static uint32_t fails(struct world *world, uint32_t id, uint32_t request, enum r
         if (r->write != 0)
             trace(world, id, TRACE_ATTEMPT_ENDED, r->write,
                   trace_attempt(r->tries, (enum refusal)how));
-        uint64_t delay_ns = cure_retry_delay(world, id, &c->jitter, r->tries);
+        uint64_t delay_ns = mitigation_retry_delay(world, id, &c->jitter, r->tries);
         request_delay(world, id, request, REQUEST_RETRYING,
                       delay_ns > least_ns ? delay_ns : least_ns);
         return 0;

@@ -345,8 +345,8 @@ void speak_count_failure(struct world *world, uint32_t id, const struct request 
     if (client_produces(world, id))
         return; /* produce.c counts its failures by exception. */
     if (pools_of(world, id)->named == 0 || expired)
-        cures_count_failure(world, id, to[0] != 0 ? to : client_via(world, id), how,
-                            cures_are_on(world, id));
+        mitigations_count_failure(world, id, to[0] != 0 ? to : client_via(world, id), how,
+                                  mitigations_are_on(world, id));
 }
 
 bool speak_was_last(const struct world *world, uint32_t id, const struct message *answer)

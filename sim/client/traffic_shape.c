@@ -13,7 +13,7 @@ __extension__ typedef unsigned __int128 u128;
 #define FALL_NS    (7 * 3600 * SECOND_NS) /* from the evening's peak to the night's low */
 #define WHOLE      (1ull << 20)
 
-struct shape {
+struct traffic_shape {
     uint32_t client; /* 0: the row is free */
     uint32_t parameter;
     uint64_t usual;   /* its value without a shape, ... */
@@ -25,10 +25,10 @@ struct shape {
     uint64_t day_ns;
 };
 
-static struct shape *shape_of(const struct world *world, uint32_t id)
+static struct traffic_shape *traffic_shape_of(const struct world *world, uint32_t id)
 {
     for (uint32_t i = 0; i < world->shapes.count; i++) {
-        struct shape *shape = vector_at(&world->region, &world->shapes, i);
+        struct traffic_shape *shape = vector_at(&world->region, &world->shapes, i);
         if (shape->client == id)
             return shape;
     }
@@ -54,11 +54,12 @@ static uint64_t eased(uint64_t part, uint64_t all)
 
 static uint64_t day_rate(const struct day *day, uint64_t passed_ns)
 {
-    uint64_t clock_ns = between(0, SHAPE_DAY_NS, passed_ns % day->over_ns, day->over_ns);
-    uint64_t late_ns = (clock_ns + SHAPE_DAY_NS - day->peak_ns) % SHAPE_DAY_NS;
+    uint64_t clock_ns = between(0, TRAFFIC_SHAPE_DAY_NS, passed_ns % day->over_ns, day->over_ns);
+    uint64_t late_ns = (clock_ns + TRAFFIC_SHAPE_DAY_NS - day->peak_ns) % TRAFFIC_SHAPE_DAY_NS;
     if (late_ns < FALL_NS)
         return between(day->high, day->low, eased(late_ns, FALL_NS), WHOLE);
-    return between(day->low, day->high, eased(late_ns - FALL_NS, SHAPE_DAY_NS - FALL_NS), WHOLE);
+    return between(day->low, day->high, eased(late_ns - FALL_NS, TRAFFIC_SHAPE_DAY_NS - FALL_NS),
+                   WHOLE);
 }
 
 static uint64_t step_of(uint64_t all_ns, uint64_t steps)
@@ -67,7 +68,8 @@ static uint64_t step_of(uint64_t all_ns, uint64_t steps)
 }
 
 /* The factor after so long, and for how long it holds.  A step has the factor of its middle. */
-static uint64_t spike_factor(const struct shape *shape, uint64_t passed_ns, uint64_t *holds_ns)
+static uint64_t spike_factor(const struct traffic_shape *shape, uint64_t passed_ns,
+                             uint64_t *holds_ns)
 {
     const struct spike *spike = &shape->spike;
     uint64_t from = shape->from, to = spike->factor, top_ns = spike->rise_ns + spike->for_ns;
@@ -103,7 +105,7 @@ static void put(struct world *world, uint32_t id, unsigned parameter, uint64_t v
 }
 
 /* Gives the client what holds now, and waits for the next step. */
-static void follow(struct world *world, struct shape *shape)
+static void follow(struct world *world, struct traffic_shape *shape)
 {
     const struct parameter *row = &client_parameters[shape->parameter];
     struct payload payload = {.u32 = {shape->client}};
@@ -126,7 +128,7 @@ static void follow(struct world *world, struct shape *shape)
     }
     put(world, shape->client, shape->parameter, value, value);
     if (holds_ns != TIME_NEVER)
-        shape->step = world_after(world, holds_ns, world->self, SHAPE_EVENT_STEP, &payload);
+        shape->step = world_after(world, holds_ns, world->self, TRAFFIC_SHAPE_EVENT_STEP, &payload);
 }
 
 static uint64_t value_now(const struct world *world, uint32_t id, unsigned parameter)
@@ -137,29 +139,30 @@ static uint64_t value_now(const struct world *world, uint32_t id, unsigned param
 }
 
 /* The client's row; one that moved another parameter gives that back first. */
-static struct shape *shape_need(struct world *world, uint32_t id, unsigned parameter)
+static struct traffic_shape *traffic_shape_need(struct world *world, uint32_t id,
+                                                unsigned parameter)
 {
-    struct shape *shape = shape_of(world, id);
+    struct traffic_shape *shape = traffic_shape_of(world, id);
     if (shape != NULL && shape->parameter == parameter)
         return shape;
     if (shape != NULL) {
         shape->from = shape->day.over_ns = 0;
         follow(world, shape);
     }
-    shape = shape_of(world, 0);
+    shape = traffic_shape_of(world, 0);
     if (shape == NULL)
         shape = vector_push(&world->region, &world->shapes, sizeof *shape);
     if (shape != NULL)
-        *shape = (struct shape){.client = id,
-                                .parameter = parameter,
-                                .usual = value_now(world, id, parameter),
-                                .written = file_of(world, id)[parameter]};
+        *shape = (struct traffic_shape){.client = id,
+                                        .parameter = parameter,
+                                        .usual = value_now(world, id, parameter),
+                                        .written = file_of(world, id)[parameter]};
     return shape;
 }
 
-unsigned shape_spiked(const struct world *world, uint32_t id, uint64_t *usual)
+unsigned traffic_shape_spiked(const struct world *world, uint32_t id, uint64_t *usual)
 {
-    const struct shape *shape = shape_of(world, id);
+    const struct traffic_shape *shape = traffic_shape_of(world, id);
     const uint64_t *file = file_of(world, id);
     unsigned parameter = file[CLIENT_RATE] == CLIENT_RATE_MAX ? CLIENT_CONNECTIONS : CLIENT_RATE;
     bool sends = file[CLIENT_SEND] != 0 || (shape != NULL && shape->parameter == CLIENT_SEND);
@@ -171,10 +174,11 @@ unsigned shape_spiked(const struct world *world, uint32_t id, uint64_t *usual)
     return parameter;
 }
 
-bool shape_spike(struct world *world, uint32_t id, const struct spike *spike)
+bool traffic_shape_spike(struct world *world, uint32_t id, const struct spike *spike)
 {
     uint64_t ignored;
-    struct shape *shape = shape_need(world, id, shape_spiked(world, id, &ignored));
+    struct traffic_shape *shape =
+        traffic_shape_need(world, id, traffic_shape_spiked(world, id, &ignored));
     if (shape == NULL)
         return false;
     uint64_t now = spike_factor(shape, world->now_ns - shape->spike_ns, &ignored);
@@ -187,9 +191,9 @@ bool shape_spike(struct world *world, uint32_t id, const struct spike *spike)
     return true;
 }
 
-void shape_spike_end(struct world *world, uint32_t id)
+void traffic_shape_spike_end(struct world *world, uint32_t id)
 {
-    struct shape *shape = shape_of(world, id);
+    struct traffic_shape *shape = traffic_shape_of(world, id);
     if (shape == NULL || shape->from == 0)
         return;
     shape->from = 0;
@@ -197,9 +201,9 @@ void shape_spike_end(struct world *world, uint32_t id)
     follow(world, shape);
 }
 
-bool shape_day(struct world *world, uint32_t id, unsigned parameter, const struct day *day)
+bool traffic_shape_day(struct world *world, uint32_t id, unsigned parameter, const struct day *day)
 {
-    struct shape *shape = shape_need(world, id, parameter);
+    struct traffic_shape *shape = traffic_shape_need(world, id, parameter);
     if (shape == NULL)
         return false;
     shape->day = *day;
@@ -208,9 +212,9 @@ bool shape_day(struct world *world, uint32_t id, unsigned parameter, const struc
     return true;
 }
 
-void shape_was_set(struct world *world, uint32_t id, const bool *given)
+void traffic_shape_was_set(struct world *world, uint32_t id, const bool *given)
 {
-    struct shape *shape = shape_of(world, id);
+    struct traffic_shape *shape = traffic_shape_of(world, id);
     if (shape == NULL || !given[shape->parameter])
         return;
     shape->usual = value_now(world, id, shape->parameter);
@@ -219,9 +223,9 @@ void shape_was_set(struct world *world, uint32_t id, const bool *given)
     follow(world, shape);
 }
 
-void shape_add_users(struct world *world, uint32_t id, uint32_t count)
+void traffic_shape_add_users(struct world *world, uint32_t id, uint32_t count)
 {
-    struct shape *shape = shape_of(world, id);
+    struct traffic_shape *shape = traffic_shape_of(world, id);
     bool is_spiked = shape != NULL && shape->parameter == CLIENT_CONNECTIONS;
     uint64_t users = is_spiked ? shape->usual : value_now(world, id, CLIENT_CONNECTIONS);
     users = min_u64(users + count, client_parameters[CLIENT_CONNECTIONS].maximum);
@@ -247,10 +251,10 @@ static void rush_on(struct world *world, const struct rush *rush)
     memcpy(&payload, rush, sizeof payload);
     if (rush->done < rush->count)
         world_at(world, rush->start_ns + between(0, rush->within_ns, rush->done, rush->count),
-                 world->self, SHAPE_EVENT_RUSH, &payload);
+                 world->self, TRAFFIC_SHAPE_EVENT_RUSH, &payload);
 }
 
-void shape_rush(struct world *world, uint32_t id, uint32_t count, uint64_t within_ns)
+void traffic_shape_rush(struct world *world, uint32_t id, uint32_t count, uint64_t within_ns)
 {
     const struct rush rush = {id,       component_at(world, id)->life, 0, count, world->now_ns,
                               within_ns};
@@ -274,13 +278,13 @@ static void rush_due(struct world *world, const struct event *event)
     rush_on(world, &rush);
 }
 
-void shape_event(struct world *world, const struct event *event)
+void traffic_shape_event(struct world *world, const struct event *event)
 {
-    if (event_what(event) == SHAPE_EVENT_RUSH) {
+    if (event_what(event) == TRAFFIC_SHAPE_EVENT_RUSH) {
         rush_due(world, event);
         return;
     }
-    struct shape *shape = shape_of(world, event->payload.u32[0]);
+    struct traffic_shape *shape = traffic_shape_of(world, event->payload.u32[0]);
     shape->step = 0;
     if (component_at(world, shape->client)->kind == KIND_CLIENT)
         follow(world, shape);

@@ -10,8 +10,8 @@
 
 #include "sim/engine/world.h"
 
-enum { SHAPE_EVENT_STEP = 22, SHAPE_EVENT_RUSH }; /* of the kind `world` */
-#define SHAPE_DAY_NS (86400 * SECOND_NS)
+enum { TRAFFIC_SHAPE_EVENT_STEP = 22, TRAFFIC_SHAPE_EVENT_RUSH }; /* of the kind `world` */
+#define TRAFFIC_SHAPE_DAY_NS (86400 * SECOND_NS)
 
 struct spike {
     uint64_t factor;  /* FACTOR_ONE: none */
@@ -27,19 +27,19 @@ struct day {
 
 /* The parameter that a spike multiplies: the rate of requests or of messages; of who has neither
  * the connections.  And what it is without a spike; during a day its highest value. */
-unsigned shape_spiked(const struct world *world, uint32_t id, uint64_t *usual);
+unsigned traffic_shape_spiked(const struct world *world, uint32_t id, uint64_t *usual);
 
 /* In place of the one before.  False: the region is full. */
-bool shape_spike(struct world *world, uint32_t id, const struct spike *spike);
-bool shape_day(struct world *world, uint32_t id, unsigned parameter, const struct day *day);
-void shape_spike_end(struct world *world, uint32_t id);
+bool traffic_shape_spike(struct world *world, uint32_t id, const struct spike *spike);
+bool traffic_shape_day(struct world *world, uint32_t id, unsigned parameter, const struct day *day);
+void traffic_shape_spike_end(struct world *world, uint32_t id);
 /* So many requests, evenly within this time. */
-void shape_rush(struct world *world, uint32_t id, uint32_t count, uint64_t within_ns);
+void traffic_shape_rush(struct world *world, uint32_t id, uint32_t count, uint64_t within_ns);
 /* Raises a crowd's `connections` as `set` would, up to the maximum of that parameter. */
-void shape_add_users(struct world *world, uint32_t id, uint32_t count);
+void traffic_shape_add_users(struct world *world, uint32_t id, uint32_t count);
 
 /* A command has set those of the client's parameters that are `given`. */
-void shape_was_set(struct world *world, uint32_t id, const bool *given);
-void shape_event(struct world *world, const struct event *event);
+void traffic_shape_was_set(struct world *world, uint32_t id, const bool *given);
+void traffic_shape_event(struct world *world, const struct event *event);
 
 #endif

@@ -47,12 +47,12 @@ static void phone_take(const struct world *world, const struct client *c, struct
 static void room_waits(const struct world *world, uint32_t id, struct room_sight *room)
 {
     const struct followed *said = &client_of(world, id)->crowd.followed;
-    bool waits[SIGHT_SEATS] = {false}, lacks = false;
+    bool waits[USER_VIEW_SEATS] = {false}, lacks = false;
     for (uint32_t i = 0; i < room->seats; i++)
         lacks = lacks || room->has[i] != SEAT_GOT;
     if (!lacks)
         return;
-    if (seat_room(world, id, 1).count <= SIGHT_SEATS)
+    if (seat_room(world, id, 1).count <= USER_VIEW_SEATS)
         heard_waits(world, id, said->number, seat_room(world, id, 1), waits);
     bool posted = said->to_bus && deliveries_of(world, id).posted != 0;
     for (uint32_t i = 0; i < room->seats; i++) {
@@ -67,7 +67,7 @@ static void room_take(const struct world *world, uint32_t id, struct room_sight 
 {
     const struct followed *said = &client_of(world, id)->crowd.followed;
     uint32_t size = seat_room(world, id, 1).count;
-    room->seats = size < SIGHT_SEATS ? size : SIGHT_SEATS;
+    room->seats = size < USER_VIEW_SEATS ? size : USER_VIEW_SEATS;
     room->rooms = (seats_all(world, id) + size - 1) / size;
     room->said_ns = said->said_ns;
     room->sender = said->sender;
@@ -93,7 +93,7 @@ void sight_said(struct world *world, uint32_t host, uint32_t seat, uint64_t numb
     said->to_bus = server != 0 && server_bus_now(world, server) == BUS_HEARS;
 }
 
-void sight_take(const struct world *world, struct crowd_sight *sight)
+void user_view_take(const struct world *world, struct crowd_sight *sight)
 {
     memset(sight, 0, sizeof *sight);
     for (uint32_t id = 0; (id = component_next(world, id, KIND_CLIENT)) != 0;) {

@@ -7,8 +7,8 @@
 
 #include "sim/engine/world.h"
 
-#define SIGHT_MOVES 64u
-#define SIGHT_SEATS 64u
+#define USER_VIEW_MOVES 64u
+#define USER_VIEW_SEATS 64u
 
 /* The first connection of op=location.  Moves are numbered from 1. */
 struct phone_sight {
@@ -26,14 +26,14 @@ struct phone_sight {
 
 enum seat_has { SEAT_NOTHING, SEAT_WAITS, SEAT_GOT };
 
-/* The first room of op=ws, up to SIGHT_SEATS of its people. */
+/* The first room of op=ws, up to USER_VIEW_SEATS of its people. */
 struct room_sight {
     uint32_t seats, rooms;
-    uint32_t servers[SIGHT_SEATS]; /* where each is connected now; 0: nowhere */
-    uint32_t clients[SIGHT_SEATS]; /* The client component that each belongs to. */
-    uint64_t said_ns;              /* of the message that is followed; 0: nobody has said one */
-    uint32_t sender;               /* a seat, from 0 */
-    uint8_t has[SIGHT_SEATS];      /* enum seat_has */
+    uint32_t servers[USER_VIEW_SEATS]; /* where each is connected now; 0: nowhere */
+    uint32_t clients[USER_VIEW_SEATS]; /* The client component that each belongs to. */
+    uint64_t said_ns;                  /* of the message that is followed; 0: nobody has said one */
+    uint32_t sender;                   /* a seat, from 0 */
+    uint8_t has[USER_VIEW_SEATS];      /* enum seat_has */
 };
 
 struct crowd_sight {
@@ -44,6 +44,6 @@ struct crowd_sight {
     struct room_sight room;
 };
 
-void sight_take(const struct world *world, struct crowd_sight *sight);
+void user_view_take(const struct world *world, struct crowd_sight *sight);
 
 #endif

@@ -44,7 +44,7 @@ static bool duration_read(const char *words, enum unit unit, uint64_t *ns, struc
 }
 
 static bool option_read(const struct command *command, unsigned word, bool postgres,
-                        struct person_wish *wish, struct error *error)
+                        struct admin_session_wish *wish, struct error *error)
 {
     const char *words = command_word(command, word), *value;
     bool reads = wish->type == SQL_SELECT || wish->type == SQL_UPDATE, read;
@@ -93,15 +93,15 @@ static bool end_now(struct world *world, const struct command *command, struct e
     uint64_t pid;
     if (id != 0 && sql_is_database(component_at(world, id)->kind) && session != NULL &&
         value_parse(session, UNIT_COUNT, NULL, &pid, error) && pid != 0)
-        person_leave(world, id, (uint32_t)pid);
+        admin_session_leave(world, id, (uint32_t)pid);
     return true;
 }
 
 static bool somebody_comes(struct world *world, const struct command *command, enum sql_type type,
                            struct text *answer, struct error *error)
 {
-    struct person_wish wish = {.type = (uint16_t)type,
-                               .takes_ns = type == SQL_ALTER ? PERSON_ALTER_NS : 0};
+    struct admin_session_wish wish = {.type = (uint16_t)type,
+                                      .takes_ns = type == SQL_ALTER ? ADMIN_SESSION_ALTER_NS : 0};
     bool stays = type == SQL_SELECT || type == SQL_LOCK;
     if (stays && fault_if_needed(command))
         return end_now(world, command, error);
@@ -121,7 +121,7 @@ static bool somebody_comes(struct world *world, const struct command *command, e
     wish.table = sql_table(world, named ? table : "");
     if (wish.table == SQL_NO_NUMBER)
         return error_set(error, ERROR_SQL_TOO_MANY_TABLES, 2, table, "1000");
-    uint32_t pid = person_begin(world, id, &wish, answer);
+    uint32_t pid = admin_session_begin(world, id, &wish, answer);
     return pid == 0 || for_ns == 0 || end_after(world, command, pid, for_ns, error);
 }
 

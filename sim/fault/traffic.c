@@ -76,7 +76,7 @@ static bool need_factor(const struct world *world, uint32_t id, const struct com
     const char *words = command_word(command, 2);
     char most[40] = "";
     uint64_t usual;
-    const struct parameter *row = &client_parameters[shape_spiked(world, id, &usual)];
+    const struct parameter *row = &client_parameters[traffic_shape_spiked(world, id, &usual)];
     if (words[0] != 'x' || !value_parse(words + 1, UNIT_FACTOR, NULL, factor, error) ||
         *factor > FACTOR_MOST)
         return error_set(error, ERROR_SHAPE_NO_FACTOR, 2, words);
@@ -90,15 +90,15 @@ bool fault_spike(struct world *world, const struct command *command, struct text
                  struct error *error)
 {
     struct spike spike = {0};
-    const struct option options[] = {{"for", &spike.for_ns, 1, 365 * SHAPE_DAY_NS},
-                                     {"rise", &spike.rise_ns, 0, 365 * SHAPE_DAY_NS},
+    const struct option options[] = {{"for", &spike.for_ns, 1, 365 * TRAFFIC_SHAPE_DAY_NS},
+                                     {"rise", &spike.rise_ns, 0, 365 * TRAFFIC_SHAPE_DAY_NS},
                                      {NULL, NULL, 0, 0}};
     struct command end;
     (void)answer;
     if (fault_if_needed(command)) {
         uint32_t spiked = component_find(world, command_word(command, 1));
         if (spiked != 0)
-            shape_spike_end(world, spiked);
+            traffic_shape_spike_end(world, spiked);
         return true;
     }
     uint32_t id = need_client(world, command, 3, error);
@@ -110,17 +110,17 @@ bool fault_spike(struct world *world, const struct command *command, struct text
     if (!fault_end_after(world, spike.factor == FACTOR_ONE ? spike.rise_ns : end_ns, &end, error))
         return false;
     if (spike.factor != FACTOR_ONE || spike.rise_ns != 0)
-        return shape_spike(world, id, &spike) || need_room(world, error);
-    shape_spike_end(world, id);
+        return traffic_shape_spike(world, id, &spike) || need_room(world, error);
+    traffic_shape_spike_end(world, id);
     return true;
 }
 
 bool fault_day(struct world *world, const struct command *command, struct text *answer,
                struct error *error)
 {
-    struct day day = {.over_ns = SHAPE_DAY_NS, .peak_ns = SHAPE_DAY_NS / 24 * 21};
-    const struct option options[] = {{"over", &day.over_ns, SECOND_NS, 365 * SHAPE_DAY_NS},
-                                     {"peak", &day.peak_ns, 0, SHAPE_DAY_NS},
+    struct day day = {.over_ns = TRAFFIC_SHAPE_DAY_NS, .peak_ns = TRAFFIC_SHAPE_DAY_NS / 24 * 21};
+    const struct option options[] = {{"over", &day.over_ns, SECOND_NS, 365 * TRAFFIC_SHAPE_DAY_NS},
+                                     {"peak", &day.peak_ns, 0, TRAFFIC_SHAPE_DAY_NS},
                                      {NULL, NULL, 0, 0}};
     (void)answer;
     uint32_t id = need_client(world, command, 4, error);
@@ -136,14 +136,14 @@ bool fault_day(struct world *world, const struct command *command, struct text *
            in_range(day.low, 0, most, UNIT_RATE, command, 2, error) &&
            in_range(day.high, day.low, most, UNIT_RATE, command, 3, error) &&
            options_read(command, 4, options, error) &&
-           (shape_day(world, id, parameter, &day) || need_room(world, error));
+           (traffic_shape_day(world, id, parameter, &day) || need_room(world, error));
 }
 
 bool fault_rush(struct world *world, const struct command *command, struct text *answer,
                 struct error *error)
 {
     uint64_t count, within_ns = SECOND_NS;
-    const struct option options[] = {{"within", &within_ns, 0, 365 * SHAPE_DAY_NS},
+    const struct option options[] = {{"within", &within_ns, 0, 365 * TRAFFIC_SHAPE_DAY_NS},
                                      {NULL, NULL, 0, 0}};
     (void)answer;
     uint32_t id = need_client(world, command, 3, error);
@@ -154,7 +154,7 @@ bool fault_rush(struct world *world, const struct command *command, struct text 
     const struct client *client = client_of(world, id);
     /* Users arrive at connect_rate, so `within` remains an error for them. */
     if (component_at(world, id)->up && client->is_crowd && command->count == 3) {
-        shape_add_users(world, id, (uint32_t)count);
+        traffic_shape_add_users(world, id, (uint32_t)count);
         return true;
     }
     const struct error_code *why = !component_at(world, id)->up ? ERROR_NOT_UP
@@ -163,6 +163,6 @@ bool fault_rush(struct world *world, const struct command *command, struct text 
                                                                 : ERROR_NONE;
     if (why != ERROR_NONE)
         return error_set(error, why, 1, command_word(command, 1));
-    shape_rush(world, id, (uint32_t)count, within_ns);
+    traffic_shape_rush(world, id, (uint32_t)count, within_ns);
     return true;
 }

@@ -13,20 +13,21 @@
 #define CLEAN_NS   (300 * SECOND_NS) /* log.retention.check.interval.ms */
 #define LEAVE_NS   (5 * SECOND_NS)   /* for a controller that does not answer a broker that ends */
 
-void log_news(struct world *world, struct log *b, uint32_t place, enum log_audience whom)
+void kafka_broker_news(struct world *world, struct kafka_broker *b, uint32_t place,
+                       enum kafka_broker_audience whom)
 {
-    b->news = b->news == 0 || b->news == place + 1 ? place + 1 : LOG_NEWS_MANY;
+    b->news = b->news == 0 || b->news == place + 1 ? place + 1 : KAFKA_BROKER_NEWS_MANY;
     leader_changed(world, b, place, whom);
 }
 
-void log_upset(struct world *world, struct log *b, uint32_t place)
+void kafka_broker_upset(struct world *world, struct kafka_broker *b, uint32_t place)
 {
-    leader_changed(world, b, place, LOG_FOR_ALL);
+    leader_changed(world, b, place, KAFKA_BROKER_FOR_ALL);
     for (uint32_t i = 1; i <= b->peers.count; i++)
-        log_peer_at(world, b, i)->counted = 0;
+        kafka_broker_peer_at(world, b, i)->counted = 0;
 }
 
-void log_say(struct world *world, uint32_t id, const char *words, uint32_t about)
+void kafka_broker_say(struct world *world, uint32_t id, const char *words, uint32_t about)
 {
     char line[160];
     const char *const names[4] = {component_at(world, about)->name, NULL, NULL, NULL};
@@ -43,9 +44,9 @@ static struct payload life_of(const struct world *world, uint32_t id)
 
 static void opens(struct world *world, uint32_t id)
 {
-    struct log *b = log_of(world, id);
+    struct kafka_broker *b = kafka_broker_of(world, id);
     const struct payload life = life_of(world, id);
-    b->state = LOG_UP;
+    b->state = KAFKA_BROKER_UP;
     b->isr_ns = b->clean_ns = world->now_ns;
     b->beat_ns = 0;
     tcp_listen(world, id, BACKLOG);
@@ -53,36 +54,37 @@ static void opens(struct world *world, uint32_t id)
     peers_link(world, id);
     if (component_at(world, id)->life == 1)
         controller_welcome(world, id);
-    world_after(world, LOG_TICK_NS, id, LOG_EVENT_TICK, &life);
+    world_after(world, KAFKA_BROKER_TICK_NS, id, KAFKA_BROKER_EVENT_TICK, &life);
 }
 
 /* What is added is up at once. */
 static void starts(struct world *world, uint32_t id)
 {
-    struct log *b = log_of(world, id);
+    struct kafka_broker *b = kafka_broker_of(world, id);
     const struct payload life = life_of(world, id);
-    b->state = LOG_BOOTS;
+    b->state = KAFKA_BROKER_BOOTS;
     if (component_at(world, id)->life > 1)
-        log_renew_settings(world, id);
+        kafka_broker_renew_settings(world, id);
     replica_disks(world, id);
     if (!memory_take(world, id, HEAP_BYTES))
         return;
     if (component_at(world, id)->life == 1)
         opens(world, id);
     else
-        world_after(world, parameter_get(world, id, LOG_STARTUP), id, LOG_EVENT_BOOTED, &life);
+        world_after(world, parameter_get(world, id, KAFKA_BROKER_STARTUP), id,
+                    KAFKA_BROKER_EVENT_BOOTED, &life);
 }
 
 COLD static void booted(struct world *world, uint32_t id)
 {
     uint64_t records = 0;
-    const struct log *b = log_of(world, id);
+    const struct kafka_broker *b = kafka_broker_of(world, id);
     opens(world, id);
     if (b->replicas.count != 0)
         group_reload(world, id);
     for (uint32_t place = 1; place < b->replicas.count; place++)
         records += replica_at(world, b, place)->records.count;
-    trace(world, id, TRACE_QUEUE_READY, parameter_get(world, id, LOG_STARTUP), records);
+    trace(world, id, TRACE_QUEUE_READY, parameter_get(world, id, KAFKA_BROKER_STARTUP), records);
     component_log(world, id, "[KafkaRaftServer] Kafka Server started");
 }
 
@@ -90,14 +92,14 @@ COLD static void booted(struct world *world, uint32_t id)
 
 static void gone(struct world *world, uint32_t id, bool power)
 {
-    struct log *b = log_of(world, id);
+    struct kafka_broker *b = kafka_broker_of(world, id);
     if (!power)
         tcp_process_ended(world, id);
     roles_drop(world, id);
-    b->state = LOG_DOWN;
+    b->state = KAFKA_BROKER_DOWN;
     b->news = b->closing = b->closes = 0;
     quorum_gone(world, id, power);
-    log_channels_forget(world, id);
+    kafka_broker_channels_forget(world, id);
     peers_unlink(world, id);
     if (power)
         replica_power(world, id);
@@ -108,7 +110,7 @@ static void gone(struct world *world, uint32_t id, bool power)
     memory_give_all(world, id);
 }
 
-void log_halt(struct world *world, uint32_t id)
+void kafka_broker_halt(struct world *world, uint32_t id)
 {
     component_log(world, id, "Shutdown broker because all log dirs have failed");
     component_exit(world, id, 1);
@@ -118,15 +120,15 @@ void log_halt(struct world *world, uint32_t id)
 /* It says so to the controller, which lets others lead; then it syncs its files and exits. */
 static void ends(struct world *world, uint32_t id)
 {
-    struct log *b = log_of(world, id);
-    if (!component_at(world, id)->up || b->state == LOG_ENDS)
+    struct kafka_broker *b = kafka_broker_of(world, id);
+    if (!component_at(world, id)->up || b->state == KAFKA_BROKER_ENDS)
         return;
-    if (b->state == LOG_BOOTS) {
+    if (b->state == KAFKA_BROKER_BOOTS) {
         component_exit(world, id, 0);
         gone(world, id, false);
         return;
     }
-    b->state = LOG_ENDS;
+    b->state = KAFKA_BROKER_ENDS;
     b->ends_ns = world->now_ns;
     b->beat_ns = 0;
 }
@@ -139,12 +141,12 @@ COLD static void exits(struct world *world, uint32_t id)
 }
 
 /* As the metadata that came knows it; all zero before any came. */
-static struct log_node own_node(const struct world *world, const struct log *b)
+static struct log_node own_node(const struct world *world, const struct kafka_broker *b)
 {
     return b->now == 0 ? (struct log_node){0} : *log_node_at(world, b->now, b->node);
 }
 
-static bool is_fenced(const struct world *world, const struct log *b)
+static bool is_fenced(const struct world *world, const struct kafka_broker *b)
 {
     return b->node == 0 || own_node(world, b).fenced != 0;
 }
@@ -152,8 +154,8 @@ static bool is_fenced(const struct world *world, const struct log *b)
 /* False: its process is gone. */
 static bool ends_when_let(struct world *world, uint32_t id)
 {
-    struct log *b = log_of(world, id);
-    if (b->state != LOG_ENDS || b->closes != 0 ||
+    struct kafka_broker *b = kafka_broker_of(world, id);
+    if (b->state != KAFKA_BROKER_ENDS || b->closes != 0 ||
         (!is_fenced(world, b) && b->ends_ns + LEAVE_NS > world->now_ns))
         return true;
     b->closes = 1;
@@ -169,16 +171,16 @@ static bool ends_when_let(struct world *world, uint32_t id)
 /* To the controller: each two seconds, and at once while it is not taken in. */
 static void beats(struct world *world, uint32_t id)
 {
-    struct log *b = log_of(world, id);
+    struct kafka_broker *b = kafka_broker_of(world, id);
     const struct component *own = component_at(world, id);
     struct message beat = kafka_message(KAFKA_BROKER_HEARTBEAT);
     uint32_t peer = peers_find(world, id, b->controller);
     bool in = b->node != 0 && own_node(world, b).life == own->life &&
-              own_node(world, b).fenced == (b->state == LOG_ENDS);
+              own_node(world, b).fenced == (b->state == KAFKA_BROKER_ENDS);
     if (in && b->beat_ns + BEAT_NS > world->now_ns)
         return;
     beat.kafka.first = own->life;
-    beat.flags = b->state == LOG_ENDS;
+    beat.flags = b->state == KAFKA_BROKER_ENDS;
     if (b->controller == id)
         controller_beat(world, id, id, &beat);
     else if (peer == 0 || !peers_say(world, id, peer, &beat))
@@ -188,7 +190,7 @@ static void beats(struct world *world, uint32_t id)
 
 COLD static void ticks(struct world *world, uint32_t id)
 {
-    struct log *b = log_of(world, id);
+    struct kafka_broker *b = kafka_broker_of(world, id);
     const struct payload life = life_of(world, id);
     peers_link(world, id);
     quorum_tick(world, id);
@@ -203,37 +205,37 @@ COLD static void ticks(struct world *world, uint32_t id)
         b->clean_ns = world->now_ns;
         replica_clean(world, id);
     }
-    if (b->state == LOG_DOWN || !ends_when_let(world, id))
+    if (b->state == KAFKA_BROKER_DOWN || !ends_when_let(world, id))
         return;
     leader_serve(world, id);
-    world_after(world, LOG_TICK_NS, id, LOG_EVENT_TICK, &life);
+    world_after(world, KAFKA_BROKER_TICK_NS, id, KAFKA_BROKER_EVENT_TICK, &life);
 }
 
 /* --- events ----------------------------------------------------------------------------------- */
 
 static void happens(struct world *world, uint32_t id, unsigned what, const struct payload *payload)
 {
-    struct log *b = log_of(world, id);
+    struct kafka_broker *b = kafka_broker_of(world, id);
     bool lives = payload->u32[0] == component_at(world, id)->life;
-    switch ((enum log_event)what) {
-    case LOG_EVENT_READ:
-        log_channels_read(world, id, payload);
+    switch ((enum kafka_broker_event)what) {
+    case KAFKA_BROKER_EVENT_READ:
+        kafka_broker_channels_read(world, id, payload);
         break;
-    case LOG_EVENT_HEARD:
+    case KAFKA_BROKER_EVENT_HEARD:
         peers_heard(world, id, payload);
         break;
-    case LOG_EVENT_TICK:
-        if (lives && b->state >= LOG_UP)
+    case KAFKA_BROKER_EVENT_TICK:
+        if (lives && b->state >= KAFKA_BROKER_UP)
             ticks(world, id);
         break;
-    case LOG_EVENT_BOOTED:
-        if (lives && b->state == LOG_BOOTS)
+    case KAFKA_BROKER_EVENT_BOOTED:
+        if (lives && b->state == KAFKA_BROKER_BOOTS)
             booted(world, id);
         break;
-    case LOG_EVENT_META:
+    case KAFKA_BROKER_EVENT_META:
         quorum_synced(world, id, payload);
         break;
-    case LOG_EVENT_CLOSED:
+    case KAFKA_BROKER_EVENT_CLOSED:
         if (b->closing != 0 && --b->closing == 0)
             exits(world, id);
         break;
@@ -243,14 +245,15 @@ static void happens(struct world *world, uint32_t id, unsigned what, const struc
 /* The last thing that each event does: fetches that waited for what is new are answered. */
 static void settles(struct world *world, uint32_t id)
 {
-    if (log_of(world, id)->news != 0 && log_of(world, id)->state >= LOG_UP)
+    if (kafka_broker_of(world, id)->news != 0 &&
+        kafka_broker_of(world, id)->state >= KAFKA_BROKER_UP)
         leader_serve(world, id);
 }
 
 static void kafka_event(struct world *world, uint32_t id, const struct event *event)
 {
     if (component_at(world, id)->paused != 0) {
-        late_keep(world, &log_of(world, id)->missed, event);
+        late_keep(world, &kafka_broker_of(world, id)->missed, event);
         return;
     }
     happens(world, id, event_what(event), &event->payload);
@@ -261,9 +264,9 @@ static void kafka_socket(struct world *world, uint32_t id, uint32_t connection,
                          enum socket_event what)
 {
     if (what == SOCKET_ACCEPTABLE)
-        log_channels_accept(world, id);
+        kafka_broker_channels_accept(world, id);
     else if (!peers_socket(world, id, connection, what))
-        log_channels_socket(world, id, connection, what);
+        kafka_broker_channels_socket(world, id, connection, what);
     settles(world, id);
 }
 
@@ -271,7 +274,7 @@ static void kafka_socket(struct world *world, uint32_t id, uint32_t connection,
 static void thaws(struct world *world, uint32_t id)
 {
     process_resume(world, id);
-    late_happen(world, id, &log_of(world, id)->missed, happens);
+    late_happen(world, id, &kafka_broker_of(world, id)->missed, happens);
     settles(world, id);
 }
 
@@ -306,50 +309,51 @@ static bool partitions_check(const struct world *world, uint32_t id, uint64_t wa
                              struct error *error)
 {
     char given[24], least[24];
-    uint32_t places = log_version(world, log_newest(world, id))->places;
+    uint32_t places = log_version(world, kafka_broker_newest(world, id))->places;
     if (places <= wanted + 1)
         return true;
     text_add_u64(&TEXT(given), wanted);
     text_add_u64(&TEXT(least), places - 1);
-    return error_set(error, ERROR_OUT_OF_RANGE, LOG_PARTITIONS, given, least, "1000");
+    return error_set(error, ERROR_OUT_OF_RANGE, KAFKA_BROKER_PARTITIONS, given, least, "1000");
 }
 
 static bool kafka_check(struct world *world, uint32_t id, const uint64_t *values,
                         struct error *error)
 {
-    const char *join = string_at(world, (ref)values[LOG_JOIN]);
+    const char *join = string_at(world, (ref)values[KAFKA_BROKER_JOIN]);
     uint32_t to = component_find(world, join), nodes = 0;
-    if (!partitions_check(world, id, values[LOG_PARTITIONS], error))
+    if (!partitions_check(world, id, values[KAFKA_BROKER_PARTITIONS], error))
         return false;
-    if (join[0] == 0 || strcmp(join, parameter_text(world, id, LOG_JOIN)) == 0)
+    if (join[0] == 0 || strcmp(join, parameter_text(world, id, KAFKA_BROKER_JOIN)) == 0)
         return true;
     if (to == 0)
-        return error_set(error, ERROR_NOTHING_NAMED, LOG_JOIN, join);
+        return error_set(error, ERROR_NOTHING_NAMED, KAFKA_BROKER_JOIN, join);
     if (to == id || component_at(world, to)->kind != KIND_KAFKA)
-        return error_set(error, ERROR_NO_LOG, LOG_JOIN, join);
-    for (uint32_t i = 0; (i = log_next(world, to, i)) != 0;)
+        return error_set(error, ERROR_NO_LOG, KAFKA_BROKER_JOIN, join);
+    for (uint32_t i = 0; (i = kafka_broker_next(world, to, i)) != 0;)
         nodes++;
-    return nodes < LOG_NODES_MOST || error_set(error, ERROR_CLUSTER_FULL, LOG_JOIN, join);
+    return nodes < KAFKA_BROKER_NODES_MOST ||
+           error_set(error, ERROR_CLUSTER_FULL, KAFKA_BROKER_JOIN, join);
 }
 
 static void kafka_init(struct world *world, uint32_t id)
 {
     uint32_t machine = component_at(world, id)->machine;
     for (uint32_t file = 0; (file = file_next(world, machine, file)) != 0;)
-        log_of(world, id)->inherits |= file_at(world, file)->owner == id;
+        kafka_broker_of(world, id)->inherits |= file_at(world, file)->owner == id;
     ledger_open(world, id);
-    log_name_cluster(world, id);
-    log_take_settings(world, id);
+    kafka_broker_name_cluster(world, id);
+    kafka_broker_take_settings(world, id);
 }
 
 static void kafka_changed(struct world *world, uint32_t id, unsigned parameter)
 {
-    log_share_settings(world, id, parameter); /* they are read when they are needed */
+    kafka_broker_share_settings(world, id, parameter); /* they are read when they are needed */
 }
 
 static void kafka_removed(struct world *world, uint32_t id)
 {
-    struct log *b = log_of(world, id);
+    struct kafka_broker *b = kafka_broker_of(world, id);
     for (uint32_t place = 0; place < b->replicas.count; place++) {
         replica_remove(world, id, place, LOST_DISK);
         vector_clear(&world->region, &replica_at(world, b, place)->waits);
@@ -365,11 +369,11 @@ static void kafka_removed(struct world *world, uint32_t id)
 /* Too few are in sync for what min.insync.replicas asks: acks=all waits. */
 static bool kafka_is_full(const struct world *world, uint32_t id)
 {
-    const struct log *b = log_of(world, id);
-    for (uint32_t place = 1; log_serves(world, id) && place < b->replicas.count; place++) {
+    const struct kafka_broker *b = kafka_broker_of(world, id);
+    for (uint32_t place = 1; kafka_broker_serves(world, id) && place < b->replicas.count; place++) {
         const struct replica *r = replica_at(world, b, place);
-        uint64_t copies = parameter_get(world, id, LOG_REPLICATION_FACTOR);
-        uint64_t least = parameter_get(world, id, LOG_MIN_INSYNC);
+        uint64_t copies = parameter_get(world, id, KAFKA_BROKER_REPLICATION_FACTOR);
+        uint64_t least = parameter_get(world, id, KAFKA_BROKER_MIN_INSYNC);
         if (r->role == REPLICA_LEADS &&
             (uint64_t)__builtin_popcount(r->isr) < (least < copies ? least : copies))
             return true;
@@ -394,14 +398,14 @@ const struct kind kafka_kind = {
     .role = ROLE_SERVICE,
     .taken_by = "kill",
     .hands_out = true,
-    .state_bytes = sizeof(struct log),
+    .state_bytes = sizeof(struct kafka_broker),
     .process = true,
     .buildable = true,
     .ports = {9092},
-    .parameter_count = LOG_PARAMETERS + RESTART_PARAMETERS,
-    .metric_count = &log_metric_count,
-    .parameters = log_parameters,
-    .metrics = log_metrics,
+    .parameter_count = KAFKA_BROKER_PARAMETERS + RESTART_PARAMETERS,
+    .metric_count = &kafka_broker_metric_count,
+    .parameters = kafka_broker_parameters,
+    .metrics = kafka_broker_metrics,
     .operations = operations,
     .report = &partition_table,
     .check = kafka_check,
@@ -411,9 +415,9 @@ const struct kind kafka_kind = {
     .socket = kafka_socket,
     .changed = kafka_changed,
     .removed = kafka_removed,
-    .payloads = log_channels_payloads,
-    .tell = log_tell,
-    .keeps = &track_keeper,
+    .payloads = kafka_broker_channels_payloads,
+    .tell = kafka_broker_tell,
+    .keeps = &message_tracking_keeper,
     .list_destroyed = replica_list_destroyed,
     .is_full = kafka_is_full,
     .over_time = kafka_over_time,

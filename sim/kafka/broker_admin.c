@@ -54,10 +54,11 @@ static void topics_tell(const struct world *world, uint32_t id, const struct com
                         struct text *answer)
 {
     bool offsets = has_word(words, "__consumer_offsets"); /* It has a single partition here. */
-    uint32_t version = log_of(world, id)->now, places = log_version(world, version)->places;
+    uint32_t version = kafka_broker_of(world, id)->now,
+             places = log_version(world, version)->places;
     const char *name = offsets ? "__consumer_offsets" : TOPIC;
     uint32_t first = offsets ? 0 : 1, end = offsets && places != 0 ? 1 : places;
-    uint64_t min_isr = offsets ? 1 : parameter_get(world, id, LOG_MIN_INSYNC);
+    uint64_t min_isr = offsets ? 1 : parameter_get(world, id, KAFKA_BROKER_MIN_INSYNC);
     unsigned filters = 0;
     for (unsigned i = 0; i < FILTERS; i++)
         filters |= has_word(words, filter_options[i]) ? 1u << i : 0;
@@ -91,8 +92,8 @@ static void topics_tell(const struct world *world, uint32_t id, const struct com
 
 /* --- groups ----------------------------------------------------------------------------------- */
 
-static const struct group_member *reader_of(const struct world *world, const struct log_group *g,
-                                            uint32_t place)
+static const struct group_member *reader_of(const struct world *world,
+                                            const struct kafka_broker_group *g, uint32_t place)
 {
     for (uint32_t i = 0; i < g->members.count; i++) {
         const struct group_member *m = vector_at(&world->region, &g->members, i);
@@ -105,10 +106,10 @@ static const struct group_member *reader_of(const struct world *world, const str
 static void group_row(const struct world *world, uint32_t id, uint32_t group, uint32_t place,
                       struct text *answer)
 {
-    const struct log *c = log_of(world, log_leader_of(world, id, 0));
-    const struct log_group *g = vector_at(&world->region, &c->groups, group - 1);
-    uint32_t leader = log_leader_of(world, id, place);
-    uint64_t end = leader == 0 ? 0 : replica_at(world, log_of(world, leader), place)->high;
+    const struct kafka_broker *c = kafka_broker_of(world, kafka_broker_leader_of(world, id, 0));
+    const struct kafka_broker_group *g = vector_at(&world->region, &c->groups, group - 1);
+    uint32_t leader = kafka_broker_leader_of(world, id, place);
+    uint64_t end = leader == 0 ? 0 : replica_at(world, kafka_broker_of(world, leader), place)->high;
     uint64_t at = place < g->positions.count
                       ? *(uint64_t *)vector_at(&world->region, &g->positions, place)
                       : 0;
@@ -132,7 +133,7 @@ static bool groups_tell(const struct world *world, uint32_t id, const struct com
                         struct text *answer, struct error *error)
 {
     const char *name = "";
-    uint32_t group = 0, coordinator = log_leader_of(world, id, 0);
+    uint32_t group = 0, coordinator = kafka_broker_leader_of(world, id, 0);
     unsigned at = 0;
     for (unsigned i = 0; i + 1 < words->count; i++)
         if (strcmp(command_word(words, i), "--group") == 0) {
@@ -146,10 +147,11 @@ static bool groups_tell(const struct world *world, uint32_t id, const struct com
         text_add(answer, "Error: the coordinator is not available.\n");
         return true;
     }
-    if (group == 0 || group > log_of(world, coordinator)->groups.count)
+    if (group == 0 || group > kafka_broker_of(world, coordinator)->groups.count)
         return error_set(error, ERROR_NOTHING_NAMED, (uint16_t)at, name);
     text_add(answer, "GROUP\tTOPIC\tPARTITION\tCURRENT-OFFSET\tLOG-END-OFFSET\tLAG\tCONSUMER-ID\n");
-    for (uint32_t place = 1; place < log_version(world, log_of(world, id)->now)->places; place++)
+    for (uint32_t place = 1; place < log_version(world, kafka_broker_of(world, id)->now)->places;
+         place++)
         group_row(world, id, group, place, answer);
     return true;
 }
@@ -178,8 +180,8 @@ static bool append_unsupported(const struct command *words, struct text *answer)
     return false;
 }
 
-bool log_tell(struct world *world, uint32_t id, const struct command *words, struct text *answer,
-              struct error *error)
+bool kafka_broker_tell(struct world *world, uint32_t id, const struct command *words,
+                       struct text *answer, struct error *error)
 {
     const char *tool = command_word(words, 0);
     bool topics = is_tool(tool, "kafka-topics"), groups = is_tool(tool, "kafka-consumer-groups");

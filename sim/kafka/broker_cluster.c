@@ -1,25 +1,26 @@
 /* Which brokers belong together, what is set for all of them, and what outsiders read of them. */
 #include "sim/kafka/broker.h"
 
-const char *log_cluster(const struct world *world, uint32_t id)
+const char *kafka_broker_cluster(const struct world *world, uint32_t id)
 {
-    const char *join = parameter_text(world, id, LOG_JOIN);
+    const char *join = parameter_text(world, id, KAFKA_BROKER_JOIN);
     return join[0] != 0 ? join : component_at(world, id)->name;
 }
 
-uint32_t log_root(const struct world *world, uint32_t id)
+uint32_t kafka_broker_root(const struct world *world, uint32_t id)
 {
-    const char *join = parameter_text(world, id, LOG_JOIN);
+    const char *join = parameter_text(world, id, KAFKA_BROKER_JOIN);
     uint32_t root = join[0] == 0 ? id : component_find(world, join);
     return root != 0 && component_at(world, root)->kind == KIND_KAFKA ? root : id;
 }
 
 static bool log_together(const struct world *world, uint32_t one, uint32_t other)
 {
-    return one == other || strcmp(log_cluster(world, one), log_cluster(world, other)) == 0;
+    return one == other ||
+           strcmp(kafka_broker_cluster(world, one), kafka_broker_cluster(world, other)) == 0;
 }
 
-uint32_t log_next(const struct world *world, uint32_t id, uint32_t after)
+uint32_t kafka_broker_next(const struct world *world, uint32_t id, uint32_t after)
 {
     while ((after = component_next(world, after, KIND_KAFKA)) != 0)
         if (log_together(world, id, after))
@@ -27,16 +28,16 @@ uint32_t log_next(const struct world *world, uint32_t id, uint32_t after)
     return after;
 }
 
-uint32_t log_majority(const struct world *world, uint32_t id)
+uint32_t kafka_broker_majority(const struct world *world, uint32_t id)
 {
     uint32_t nodes = 0;
-    for (uint32_t i = 0; (i = log_next(world, id, i)) != 0;)
+    for (uint32_t i = 0; (i = kafka_broker_next(world, id, i)) != 0;)
         nodes++;
     return nodes / 2 + 1;
 }
 
-bool log_check_names(const struct world *world, const char *names, unsigned parameter,
-                     struct error *error)
+bool kafka_broker_check_names(const struct world *world, const char *names, unsigned parameter,
+                              struct error *error)
 {
     char name[NAME_BYTES];
     uint32_t first = 0;
@@ -58,7 +59,7 @@ bool log_check_names(const struct world *world, const char *names, unsigned para
 
 static bool is_shared(unsigned parameter)
 {
-    return parameter >= LOG_PARTITIONS && parameter <= LOG_LAG_TIME_MAX;
+    return parameter >= KAFKA_BROKER_PARTITIONS && parameter <= KAFKA_BROKER_LAG_TIME_MAX;
 }
 
 static void setting_put(struct world *world, uint32_t id, unsigned parameter, uint64_t value)
@@ -68,53 +69,53 @@ static void setting_put(struct world *world, uint32_t id, unsigned parameter, ui
     parameter_put(world, id, parameter, value);
 }
 
-void log_share_settings(struct world *world, uint32_t id, unsigned parameter)
+void kafka_broker_share_settings(struct world *world, uint32_t id, unsigned parameter)
 {
     uint64_t value = parameter_get(world, id, parameter);
-    for (uint32_t i = 0; is_shared(parameter) && (i = log_next(world, id, i)) != 0;)
+    for (uint32_t i = 0; is_shared(parameter) && (i = kafka_broker_next(world, id, i)) != 0;)
         if (i != id)
             setting_put(world, i, parameter, value);
 }
 
 /* Whichever broker was named, the cluster is called by its first one: the others may go. */
-void log_name_cluster(struct world *world, uint32_t id)
+void kafka_broker_name_cluster(struct world *world, uint32_t id)
 {
-    uint32_t to = component_find(world, parameter_text(world, id, LOG_JOIN));
+    uint32_t to = component_find(world, parameter_text(world, id, KAFKA_BROKER_JOIN));
     const ref blocks[] = {component_at(world, id)->running, component_at(world, id)->file};
     for (unsigned i = 0; to != 0 && i < 2; i++) {
-        ref name = string_take(world, log_cluster(world, to));
+        ref name = string_take(world, kafka_broker_cluster(world, to));
         uint64_t *values = arena_at(&world->region, blocks[i]);
-        string_give(world, (ref)values[LOG_JOIN]);
-        values[LOG_JOIN] = name;
+        string_give(world, (ref)values[KAFKA_BROKER_JOIN]);
+        values[KAFKA_BROKER_JOIN] = name;
     }
 }
 
 /* What is given at a broker that joins is a change for all. */
-void log_take_settings(struct world *world, uint32_t id)
+void kafka_broker_take_settings(struct world *world, uint32_t id)
 {
-    uint32_t other = log_next(world, id, 0);
+    uint32_t other = kafka_broker_next(world, id, 0);
     if (other == id)
-        other = log_next(world, id, id);
-    for (unsigned i = 0; other != 0 && i < LOG_PARAMETERS; i++) {
+        other = kafka_broker_next(world, id, id);
+    for (unsigned i = 0; other != 0 && i < KAFKA_BROKER_PARAMETERS; i++) {
         uint64_t usual = 0, value = parameter_get(world, id, i);
         struct error error;
-        if (!is_shared(i) ||
-            !parameter_parse(world, &log_parameters[i], log_parameters[i].initial, &usual, &error))
+        if (!is_shared(i) || !parameter_parse(world, &kafka_broker_parameters[i],
+                                              kafka_broker_parameters[i].initial, &usual, &error))
             continue;
         if (value != usual)
-            log_share_settings(world, id, i);
+            kafka_broker_share_settings(world, id, i);
         else
             setting_put(world, id, i, parameter_get(world, other, i));
     }
 }
 
 /* What was set at others while it was down, or at it. */
-void log_renew_settings(struct world *world, uint32_t id)
+void kafka_broker_renew_settings(struct world *world, uint32_t id)
 {
-    for (uint32_t other = 0; (other = log_next(world, id, other)) != 0;) {
-        if (other == id || !log_serves(world, other))
+    for (uint32_t other = 0; (other = kafka_broker_next(world, id, other)) != 0;) {
+        if (other == id || !kafka_broker_serves(world, other))
             continue;
-        for (unsigned i = 0; i < LOG_PARAMETERS; i++)
+        for (unsigned i = 0; i < KAFKA_BROKER_PARAMETERS; i++)
             if (is_shared(i))
                 setting_put(world, id, i, parameter_get(world, other, i));
         return;
@@ -123,12 +124,12 @@ void log_renew_settings(struct world *world, uint32_t id)
 
 /* --- for metrics ------------------------------------------------------------------------------ */
 
-uint32_t log_leader_of(const struct world *world, uint32_t id, uint32_t place)
+uint32_t kafka_broker_leader_of(const struct world *world, uint32_t id, uint32_t place)
 {
     uint32_t leader = 0, epoch = 0;
-    for (uint32_t i = 0; (i = log_next(world, id, i)) != 0;) {
-        const struct log *b = log_of(world, i);
-        if (!log_serves(world, i) || place >= b->replicas.count)
+    for (uint32_t i = 0; (i = kafka_broker_next(world, id, i)) != 0;) {
+        const struct kafka_broker *b = kafka_broker_of(world, i);
+        if (!kafka_broker_serves(world, i) || place >= b->replicas.count)
             continue;
         const struct replica *r = replica_at(world, b, place);
         if (r->role != REPLICA_LEADS || (leader != 0 && r->epoch <= epoch))
@@ -139,14 +140,14 @@ uint32_t log_leader_of(const struct world *world, uint32_t id, uint32_t place)
     return leader;
 }
 
-uint32_t log_best_of(const struct world *world, uint32_t id, uint32_t place)
+uint32_t kafka_broker_best_of(const struct world *world, uint32_t id, uint32_t place)
 {
-    uint32_t best = log_leader_of(world, id, place);
+    uint32_t best = kafka_broker_leader_of(world, id, place);
     uint64_t most = 0;
     if (best != 0)
         return best;
-    for (uint32_t i = 0; (i = log_next(world, id, i)) != 0;) {
-        const struct log *b = log_of(world, i);
+    for (uint32_t i = 0; (i = kafka_broker_next(world, id, i)) != 0;) {
+        const struct kafka_broker *b = kafka_broker_of(world, i);
         uint64_t high = place < b->replicas.count ? replica_at(world, b, place)->high + 1 : 0;
         best = high > most ? i : best;
         most = high > most ? high : most;
@@ -154,20 +155,20 @@ uint32_t log_best_of(const struct world *world, uint32_t id, uint32_t place)
     return best;
 }
 
-uint64_t log_lag(const struct world *world, uint32_t id, uint32_t group, bool earliest,
-                 const struct places *except)
+uint64_t kafka_broker_lag(const struct world *world, uint32_t id, uint32_t group, bool earliest,
+                          const struct partition_set *except)
 {
-    uint32_t coordinator = log_best_of(world, id, 0);
-    const struct log *c = coordinator == 0 ? NULL : log_of(world, coordinator);
-    const struct log_group *g = c == NULL || group == 0 || group > c->groups.count
-                                    ? NULL
-                                    : vector_at(&world->region, &c->groups, group - 1);
+    uint32_t coordinator = kafka_broker_best_of(world, id, 0);
+    const struct kafka_broker *c = coordinator == 0 ? NULL : kafka_broker_of(world, coordinator);
+    const struct kafka_broker_group *g = c == NULL || group == 0 || group > c->groups.count
+                                             ? NULL
+                                             : vector_at(&world->region, &c->groups, group - 1);
     uint64_t lag = 0;
-    for (uint32_t place = 1; place <= parameter_get(world, id, LOG_PARTITIONS); place++) {
-        uint32_t leader = log_best_of(world, id, place);
-        if (leader == 0 || (except != NULL && places_has(except, place)))
+    for (uint32_t place = 1; place <= parameter_get(world, id, KAFKA_BROKER_PARTITIONS); place++) {
+        uint32_t leader = kafka_broker_best_of(world, id, place);
+        if (leader == 0 || (except != NULL && partition_set_has(except, place)))
             continue;
-        const struct replica *r = replica_at(world, log_of(world, leader), place);
+        const struct replica *r = replica_at(world, kafka_broker_of(world, leader), place);
         uint64_t at = earliest ? r->start : r->high;
         if (g != NULL && place < g->positions.count &&
             *(uint64_t *)vector_at(&world->region, &g->positions, place) != 0)
@@ -177,21 +178,21 @@ uint64_t log_lag(const struct world *world, uint32_t id, uint32_t group, bool ea
     return lag;
 }
 
-uint32_t log_newest(const struct world *world, uint32_t id)
+uint32_t kafka_broker_newest(const struct world *world, uint32_t id)
 {
     uint32_t newest = 0;
-    for (uint32_t i = 0; (i = log_next(world, id, i)) != 0;) {
-        const struct log *b = log_of(world, i);
-        if (log_serves(world, i) && log_version_newer(world, b->now, newest))
+    for (uint32_t i = 0; (i = kafka_broker_next(world, id, i)) != 0;) {
+        const struct kafka_broker *b = kafka_broker_of(world, i);
+        if (kafka_broker_serves(world, i) && log_version_newer(world, b->now, newest))
             newest = b->now;
     }
     return newest;
 }
 
-uint32_t log_offline(const struct world *world, uint32_t id)
+uint32_t kafka_broker_offline(const struct world *world, uint32_t id)
 {
-    uint32_t version = log_newest(world, id), led = 0;
-    uint32_t count = (uint32_t)parameter_get(world, id, LOG_PARTITIONS);
+    uint32_t version = kafka_broker_newest(world, id), led = 0;
+    uint32_t count = (uint32_t)parameter_get(world, id, KAFKA_BROKER_PARTITIONS);
     for (uint32_t place = 1; place < log_version(world, version)->places; place++)
         led += log_place_at(world, version, place)->leader != 0;
     return count > led ? count - led : 0;

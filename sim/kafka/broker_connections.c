@@ -8,21 +8,21 @@
 #define REQUEST_NS (30 * US_NS) /* CPU time of one */
 #define READ_MOST  64u
 
-static bool log_channels_is(const struct world *world, const struct log *b, uint32_t channel,
-                            uint32_t serial)
+static bool log_channels_is(const struct world *world, const struct kafka_broker *b,
+                            uint32_t channel, uint32_t serial)
 {
     return channel != 0 && channel <= b->channels.count &&
-           log_channel_at(world, b, channel)->socket != 0 &&
-           log_channel_at(world, b, channel)->serial == serial;
+           kafka_broker_channel_at(world, b, channel)->socket != 0 &&
+           kafka_broker_channel_at(world, b, channel)->serial == serial;
 }
 
-void log_answer(struct world *world, uint32_t id, uint32_t channel, uint32_t serial,
-                const struct message *answer)
+void kafka_broker_answer(struct world *world, uint32_t id, uint32_t channel, uint32_t serial,
+                         const struct message *answer)
 {
-    const struct log *b = log_of(world, id);
+    const struct kafka_broker *b = kafka_broker_of(world, id);
     if (!log_channels_is(world, b, channel, serial))
         return;
-    struct log_channel *c = log_channel_at(world, b, channel);
+    struct kafka_broker_channel *c = kafka_broker_channel_at(world, b, channel);
     if (c->unsent.count == 0 && tcp_send(world, c->socket, id, answer))
         return;
     struct message *kept = vector_push(&world->region, &c->unsent, sizeof *kept);
@@ -32,14 +32,16 @@ void log_answer(struct world *world, uint32_t id, uint32_t channel, uint32_t ser
     payload_keep(world, kept);
 }
 
-static struct message *unsent_at(const struct world *world, const struct log_channel *c, uint32_t i)
+static struct message *unsent_at(const struct world *world, const struct kafka_broker_channel *c,
+                                 uint32_t i)
 {
     return vector_at(&world->region, &c->unsent, i);
 }
 
-COLD void log_channel_flush(struct world *world, uint32_t id, uint32_t channel)
+COLD void kafka_broker_channel_flush(struct world *world, uint32_t id, uint32_t channel)
 {
-    struct log_channel *c = log_channel_at(world, log_of(world, id), channel);
+    struct kafka_broker_channel *c =
+        kafka_broker_channel_at(world, kafka_broker_of(world, id), channel);
     uint32_t sent = 0;
     while (sent < c->unsent.count && tcp_send(world, c->socket, id, unsent_at(world, c, sent)))
         payload_drop(world, unsent_at(world, c, sent++));
@@ -49,12 +51,12 @@ COLD void log_channel_flush(struct world *world, uint32_t id, uint32_t channel)
     memset(messages + c->unsent.count, 0, sent * sizeof *messages);
 }
 
-uint64_t log_channels_payloads(const struct world *world, uint32_t id)
+uint64_t kafka_broker_channels_payloads(const struct world *world, uint32_t id)
 {
-    const struct log *b = log_of(world, id);
+    const struct kafka_broker *b = kafka_broker_of(world, id);
     uint64_t count = 0;
     for (uint32_t channel = 1; channel <= b->channels.count; channel++) {
-        const struct log_channel *c = log_channel_at(world, b, channel);
+        const struct kafka_broker_channel *c = kafka_broker_channel_at(world, b, channel);
         for (uint32_t i = 0; i < c->unsent.count; i++)
             count += unsent_at(world, c, i)->payload != 0;
     }
@@ -63,50 +65,52 @@ uint64_t log_channels_payloads(const struct world *world, uint32_t id)
 
 /* --- coming and going ------------------------------------------------------------------------- */
 
-COLD static void channel_clear(struct world *world, uint32_t id, struct log_channel *c)
+COLD static void channel_clear(struct world *world, uint32_t id, struct kafka_broker_channel *c)
 {
-    leader_follower_wake_all(world, log_of(world, id), c);
+    leader_follower_wake_all(world, kafka_broker_of(world, id), c);
     for (uint32_t i = 0; i < c->unsent.count; i++)
         payload_drop(world, unsent_at(world, c, i));
     vector_clear(&world->region, &c->unsent);
     vector_clear(&world->region, &c->wishes);
-    *c = (struct log_channel){0};
+    *c = (struct kafka_broker_channel){0};
 }
 
-void log_channels_accept(struct world *world, uint32_t id)
+void kafka_broker_channels_accept(struct world *world, uint32_t id)
 {
-    struct log *b = log_of(world, id);
+    struct kafka_broker *b = kafka_broker_of(world, id);
     for (uint32_t socket; (socket = tcp_accept(world, id)) != 0;) {
         uint32_t channel = 1, from = tcp_peer(world, socket, id);
-        while (channel <= b->channels.count && log_channel_at(world, b, channel)->socket != 0)
+        while (channel <= b->channels.count &&
+               kafka_broker_channel_at(world, b, channel)->socket != 0)
             channel++;
         if (channel > b->channels.count &&
-            vector_push(&world->region, &b->channels, sizeof(struct log_channel)) == NULL)
+            vector_push(&world->region, &b->channels, sizeof(struct kafka_broker_channel)) == NULL)
             return;
-        *log_channel_at(world, b, channel) =
-            (struct log_channel){.socket = socket, .serial = ++b->serials};
+        *kafka_broker_channel_at(world, b, channel) =
+            (struct kafka_broker_channel){.socket = socket, .serial = ++b->serials};
         tcp_set_cookie(world, socket, id, channel);
         tcp_set_option(world, socket, id, TCP_OPTION_NODELAY, 1);
         peers_met(world, id, from);
     }
 }
 
-void log_channels_close(struct world *world, uint32_t id, uint32_t channel)
+void kafka_broker_channels_close(struct world *world, uint32_t id, uint32_t channel)
 {
-    struct log_channel *c = log_channel_at(world, log_of(world, id), channel);
+    struct kafka_broker_channel *c =
+        kafka_broker_channel_at(world, kafka_broker_of(world, id), channel);
     uint32_t socket = c->socket;
-    track_over(world, socket, TRACK_TO_BROKER);
+    message_tracking_over(world, socket, MESSAGE_TRACKING_TO_BROKER);
     channel_clear(world, id, c);
     tcp_close(world, socket, id);
 }
 
-void log_channels_forget(struct world *world, uint32_t id)
+void kafka_broker_channels_forget(struct world *world, uint32_t id)
 {
-    struct log *b = log_of(world, id);
+    struct kafka_broker *b = kafka_broker_of(world, id);
     for (uint32_t i = 1; i <= b->channels.count; i++) {
-        struct log_channel *c = log_channel_at(world, b, i);
+        struct kafka_broker_channel *c = kafka_broker_channel_at(world, b, i);
         if (c->socket != 0)
-            track_over(world, c->socket, TRACK_TO_BROKER);
+            message_tracking_over(world, c->socket, MESSAGE_TRACKING_TO_BROKER);
         channel_clear(world, id, c);
     }
     vector_clear(&world->region, &b->channels);
@@ -118,7 +122,7 @@ void log_channels_forget(struct world *world, uint32_t id)
 COLD static void metadata_tell(struct world *world, uint32_t id, uint32_t channel,
                                const struct message *what)
 {
-    const struct log *b = log_of(world, id);
+    const struct kafka_broker *b = kafka_broker_of(world, id);
     const struct log_version *v = log_version(world, b->now);
     struct message answer = kafka_message(KAFKA_METADATA_TOLD);
     uint32_t places = v->places;
@@ -134,15 +138,16 @@ COLD static void metadata_tell(struct world *world, uint32_t id, uint32_t channe
     }
     answer.bytes += 40 * places;
     answer.kafka.tag = what->kafka.tag;
-    log_answer(world, id, channel, log_channel_at(world, b, channel)->serial, &answer);
+    kafka_broker_answer(world, id, channel, kafka_broker_channel_at(world, b, channel)->serial,
+                        &answer);
 }
 
 /* Which node fetches on this channel. */
-static void follower_find(const struct world *world, const struct log *b, struct log_channel *c,
-                          uint32_t from)
+static void follower_find(const struct world *world, const struct kafka_broker *b,
+                          struct kafka_broker_channel *c, uint32_t from)
 {
     uint32_t node = c->follower;
-    c->flags |= LOG_CHANNEL_BROKER;
+    c->flags |= KAFKA_BROKER_CHANNEL_BROKER;
     if (c->version == b->now)
         return;
     c->version = b->now;
@@ -153,19 +158,19 @@ static void follower_find(const struct world *world, const struct log *b, struct
     leader_follower_wake_all(world, b, c);
     c->follower = node;
     for (uint32_t place = 0; place < c->wishes.count; place++) {
-        places_add(&c->news, place);
-        places_add(&c->moving, place);
+        partition_set_add(&c->news, place);
+        partition_set_add(&c->moving, place);
     }
 }
 
 static void channel_hear(struct world *world, uint32_t id, uint32_t channel,
                          const struct message *what)
 {
-    struct log *b = log_of(world, id);
-    struct log_channel *c = log_channel_at(world, b, channel);
+    struct kafka_broker *b = kafka_broker_of(world, id);
+    struct kafka_broker_channel *c = kafka_broker_channel_at(world, b, channel);
     uint32_t from = tcp_peer(world, c->socket, id);
     if (!kafka_is(what)) {
-        log_channels_close(world, id, channel);
+        kafka_broker_channels_close(world, id, channel);
         return;
     }
     switch ((enum kafka_type)what->type) {
@@ -202,53 +207,57 @@ static void channel_hear(struct world *world, uint32_t id, uint32_t channel,
 /* Starts on what waits in the socket. */
 static void channel_read(struct world *world, uint32_t id, uint32_t channel)
 {
-    struct log_channel *c = log_channel_at(world, log_of(world, id), channel);
+    struct kafka_broker_channel *c =
+        kafka_broker_channel_at(world, kafka_broker_of(world, id), channel);
     uint32_t waiting = tcp_waiting(world, c->socket, id);
-    if ((c->flags & LOG_CHANNEL_BUSY) != 0 || waiting == 0)
+    if ((c->flags & KAFKA_BROKER_CHANNEL_BUSY) != 0 || waiting == 0)
         return;
     const struct payload payload = {
         .u32 = {channel, c->serial, waiting < READ_MOST ? waiting : READ_MOST}};
-    c->flags |= LOG_CHANNEL_BUSY;
-    cpu_run(world, id, payload.u32[2] * REQUEST_NS, LOG_EVENT_READ, &payload);
+    c->flags |= KAFKA_BROKER_CHANNEL_BUSY;
+    cpu_run(world, id, payload.u32[2] * REQUEST_NS, KAFKA_BROKER_EVENT_READ, &payload);
 }
 
-void log_channels_read(struct world *world, uint32_t id, const struct payload *payload)
+void kafka_broker_channels_read(struct world *world, uint32_t id, const struct payload *payload)
 {
     uint32_t channel = payload->u32[0], serial = payload->u32[1];
     struct message what;
     for (uint32_t i = 0; i < payload->u32[2]; i++) {
-        const struct log *b = log_of(world, id); /* what is asked may end the process */
+        const struct kafka_broker *b =
+            kafka_broker_of(world, id); /* what is asked may end the process */
         if (!log_channels_is(world, b, channel, serial) ||
-            !tcp_receive(world, log_channel_at(world, b, channel)->socket, id, &what))
+            !tcp_receive(world, kafka_broker_channel_at(world, b, channel)->socket, id, &what))
             break;
         channel_hear(world, id, channel, &what);
     }
-    if (!log_channels_is(world, log_of(world, id), channel, serial))
+    if (!log_channels_is(world, kafka_broker_of(world, id), channel, serial))
         return;
-    log_channel_at(world, log_of(world, id), channel)->flags &= ~(uint32_t)LOG_CHANNEL_BUSY;
+    kafka_broker_channel_at(world, kafka_broker_of(world, id), channel)->flags &=
+        ~(uint32_t)KAFKA_BROKER_CHANNEL_BUSY;
     channel_read(world, id, channel);
 }
 
-bool log_channels_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what)
+bool kafka_broker_channels_socket(struct world *world, uint32_t id, uint32_t socket,
+                                  enum socket_event what)
 {
-    struct log *b = log_of(world, id);
+    struct kafka_broker *b = kafka_broker_of(world, id);
     uint32_t channel = (uint32_t)tcp_cookie(world, socket, id);
     if (channel == 0 || channel > b->channels.count ||
-        log_channel_at(world, b, channel)->socket != socket)
+        kafka_broker_channel_at(world, b, channel)->socket != socket)
         return false;
     switch (what) {
     case SOCKET_READABLE:
         channel_read(world, id, channel);
         break;
     case SOCKET_CLOSED:
-        log_channels_close(world, id, channel);
+        kafka_broker_channels_close(world, id, channel);
         break;
     case SOCKET_RESET:
-        track_over(world, socket, TRACK_TO_BROKER);
-        channel_clear(world, id, log_channel_at(world, b, channel));
+        message_tracking_over(world, socket, MESSAGE_TRACKING_TO_BROKER);
+        channel_clear(world, id, kafka_broker_channel_at(world, b, channel));
         break;
     case SOCKET_WRITABLE:
-        b->news = LOG_NEWS_MANY;
+        b->news = KAFKA_BROKER_NEWS_MANY;
         break;
     default:
         break;

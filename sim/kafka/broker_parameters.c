@@ -3,55 +3,60 @@
 
 #define YEAR_NS (365 * 86400 * SECOND_NS)
 
-const struct parameter log_parameters[] = {
-    [LOG_JOIN] = {"join", UNIT_TEXT, 0, 0, "", NULL, false,
-                  "Existing broker whose cluster this broker joins",
-                  "합류할 클러스터의 기존 브로커"},
-    [LOG_PARTITIONS] = {"partitions", UNIT_COUNT, 1, 1000, "1", NULL, true,
-                        "Number of partitions, which can only increase. Clients see new partitions "
-                        "within 5 min, and keys then map to different partitions",
-                        "토픽의 파티션 수. 늘릴 수만 있습니다. 새 파티션은 5분 안에 클라이언트에 "
-                        "반영되며, 그때부터 키가 배정되는 파티션이 달라집니다"},
-    [LOG_REPLICATION_FACTOR] =
-        {"replication.factor", UNIT_COUNT, 1, LOG_NODES_MOST, "1", NULL, true,
+const struct parameter kafka_broker_parameters[] = {
+    [KAFKA_BROKER_JOIN] = {"join", UNIT_TEXT, 0, 0, "", NULL, false,
+                           "Existing broker whose cluster this broker joins",
+                           "합류할 클러스터의 기존 브로커"},
+    [KAFKA_BROKER_PARTITIONS] =
+        {"partitions", UNIT_COUNT, 1, 1000, "1", NULL, true,
+         "Number of partitions, which can only increase. Clients see new partitions "
+         "within 5 min, and keys then map to different partitions",
+         "토픽의 파티션 수. 늘릴 수만 있습니다. 새 파티션은 5분 안에 클라이언트에 "
+         "반영되며, 그때부터 키가 배정되는 파티션이 달라집니다"},
+    [KAFKA_BROKER_REPLICATION_FACTOR] =
+        {"replication.factor", UNIT_COUNT, 1, KAFKA_BROKER_NODES_MOST, "1", NULL, true,
          "Replicas per partition. The topic is created once this many brokers exist",
          "파티션당 레플리카 수. 브로커가 이 수 이상이어야 토픽이 생성됩니다"},
-    [LOG_MIN_INSYNC] = {"min.insync.replicas", UNIT_COUNT, 1, LOG_NODES_MOST, "1", NULL, true,
-                        "Minimum in-sync replicas for an acks=all write to succeed",
-                        "acks=all 쓰기가 성공하는 데 필요한 ISR의 최소 레플리카 수"},
-    [LOG_UNCLEAN] = {"unclean.leader.election.enable", UNIT_BOOLEAN, 0, 1, "no", NULL, true,
-                     "Allows an out-of-sync replica to become leader when no in-sync replica is "
-                     "left. Records missing from that replica are lost",
-                     "ISR의 레플리카가 모두 다운되면 뒤처진 레플리카도 리더로 선출합니다. 새 "
-                     "리더에 없는 레코드는 유실됩니다"},
-    [LOG_MESSAGE_MAX] = {"message.max.bytes", UNIT_JVM, 0, INT32_MAX, "1048588B", NULL, true,
-                         "Largest batch the broker accepts; larger ones fail with "
-                         "MESSAGE_TOO_LARGE. Producers apply max.request.size separately",
-                         "브로커가 받는 배치의 최대 크기. 더 큰 배치는 MESSAGE_TOO_LARGE로 "
-                         "거절합니다. 프로듀서의 max.request.size는 별도로 적용됩니다"},
-    [LOG_RETENTION] =
+    [KAFKA_BROKER_MIN_INSYNC] = {"min.insync.replicas", UNIT_COUNT, 1, KAFKA_BROKER_NODES_MOST, "1",
+                                 NULL, true,
+                                 "Minimum in-sync replicas for an acks=all write to succeed",
+                                 "acks=all 쓰기가 성공하는 데 필요한 ISR의 최소 레플리카 수"},
+    [KAFKA_BROKER_UNCLEAN] =
+        {"unclean.leader.election.enable", UNIT_BOOLEAN, 0, 1, "no", NULL, true,
+         "Allows an out-of-sync replica to become leader when no in-sync replica is "
+         "left. Records missing from that replica are lost",
+         "ISR의 레플리카가 모두 다운되면 뒤처진 레플리카도 리더로 선출합니다. 새 "
+         "리더에 없는 레코드는 유실됩니다"},
+    [KAFKA_BROKER_MESSAGE_MAX] =
+        {"message.max.bytes", UNIT_JVM, 0, INT32_MAX, "1048588B", NULL, true,
+         "Largest batch the broker accepts; larger ones fail with "
+         "MESSAGE_TOO_LARGE. Producers apply max.request.size separately",
+         "브로커가 받는 배치의 최대 크기. 더 큰 배치는 MESSAGE_TOO_LARGE로 "
+         "거절합니다. 프로듀서의 max.request.size는 별도로 적용됩니다"},
+    [KAFKA_BROKER_RETENTION] =
         {"retention", UNIT_DURATION, SECOND_NS, 100 * YEAR_NS, "7d", NULL, true,
          "Deletes a segment once its newest record is this old, whether or not it was consumed",
          "보관 기간. 마지막 레코드가 이보다 오래된 세그먼트는 소비 여부와 관계없이 삭제합니다"},
-    [LOG_LAG_TIME_MAX] = {"replica.lag.time.max", UNIT_DURATION, 100 * MS_NS, YEAR_NS, "30s", NULL,
-                          true, "How long a replica may lag before it is removed from the ISR",
-                          "레플리카를 ISR에서 제외하기까지 허용하는 복제 지연 시간"},
-    [LOG_SESSION_TIMEOUT] =
+    [KAFKA_BROKER_LAG_TIME_MAX] = {"replica.lag.time.max", UNIT_DURATION, 100 * MS_NS, YEAR_NS,
+                                   "30s", NULL, true,
+                                   "How long a replica may lag before it is removed from the ISR",
+                                   "레플리카를 ISR에서 제외하기까지 허용하는 복제 지연 시간"},
+    [KAFKA_BROKER_SESSION_TIMEOUT] =
         {"broker.session.timeout", UNIT_DURATION, 100 * MS_NS, YEAR_NS, "9s", NULL, true,
          "Time without a heartbeat after which a broker loses leadership of its partitions",
          "하트비트가 없는 브로커를 리더에서 제외하기까지의 시간"},
-    [LOG_STARTUP] = {"startup", UNIT_DURATION, 0, YEAR_NS, "5s", NULL, true,
-                     "Time from process start until the broker accepts connections",
-                     "프로세스 시작 후 연결을 받기까지 걸리는 시간"},
-    RESTART_PARAMETER_ROWS(LOG_PARAMETERS),
+    [KAFKA_BROKER_STARTUP] = {"startup", UNIT_DURATION, 0, YEAR_NS, "5s", NULL, true,
+                              "Time from process start until the broker accepts connections",
+                              "프로세스 시작 후 연결을 받기까지 걸리는 시간"},
+    RESTART_PARAMETER_ROWS(KAFKA_BROKER_PARAMETERS),
 };
-_Static_assert(sizeof log_parameters / sizeof log_parameters[0] ==
-                   LOG_PARAMETERS + RESTART_PARAMETERS,
+_Static_assert(sizeof kafka_broker_parameters / sizeof kafka_broker_parameters[0] ==
+                   KAFKA_BROKER_PARAMETERS + RESTART_PARAMETERS,
                "a row for each parameter");
 
 static bool read_leads(struct world *world, uint32_t id, struct value *value)
 {
-    const struct log *b = log_of(world, id);
+    const struct kafka_broker *b = kafka_broker_of(world, id);
     for (uint32_t place = 1; place < b->replicas.count; place++)
         value->number += replica_at(world, b, place)->role == REPLICA_LEADS;
     return true;
@@ -59,7 +64,7 @@ static bool read_leads(struct world *world, uint32_t id, struct value *value)
 
 static bool read_under_replicated(struct world *world, uint32_t id, struct value *value)
 {
-    const struct log *b = log_of(world, id);
+    const struct kafka_broker *b = kafka_broker_of(world, id);
     for (uint32_t place = 1; place < b->replicas.count; place++) {
         const struct replica *r = replica_at(world, b, place);
         value->number += r->role == REPLICA_LEADS &&
@@ -71,13 +76,13 @@ static bool read_under_replicated(struct world *world, uint32_t id, struct value
 
 static bool read_offline(struct world *world, uint32_t id, struct value *value)
 {
-    value->number = log_offline(world, id);
+    value->number = kafka_broker_offline(world, id);
     return true;
 }
 
 static bool read_end_offset(struct world *world, uint32_t id, struct value *value)
 {
-    const struct log *b = log_of(world, id);
+    const struct kafka_broker *b = kafka_broker_of(world, id);
     for (uint32_t place = 1; place < b->replicas.count; place++)
         value->number += (int64_t)replica_end(replica_at(world, b, place));
     return true;
@@ -85,7 +90,7 @@ static bool read_end_offset(struct world *world, uint32_t id, struct value *valu
 
 static bool read_disk(struct world *world, uint32_t id, struct value *value)
 {
-    const struct log *b = log_of(world, id);
+    const struct kafka_broker *b = kafka_broker_of(world, id);
     for (uint32_t place = 0; place < b->replicas.count; place++)
         value->number += (int64_t)replica_bytes(world, replica_at(world, b, place));
     return true;
@@ -93,7 +98,7 @@ static bool read_disk(struct world *world, uint32_t id, struct value *value)
 
 static bool read_risk_power(struct world *world, uint32_t id, struct value *value)
 {
-    const struct log *b = log_of(world, id);
+    const struct kafka_broker *b = kafka_broker_of(world, id);
     for (uint32_t place = 1; place < b->replicas.count; place++)
         value->number += (int64_t)replica_at_risk(world, replica_at(world, b, place));
     return true;
@@ -101,14 +106,14 @@ static bool read_risk_power(struct world *world, uint32_t id, struct value *valu
 
 static bool read_controller(struct world *world, uint32_t id, struct value *value)
 {
-    uint32_t controller = log_of(world, id)->controller;
+    uint32_t controller = kafka_broker_of(world, id)->controller;
     struct text text = TEXT_CLEARED(value->words);
     if (controller != 0)
         text_add(&text, component_at(world, controller)->name);
     return controller != 0;
 }
 
-const struct metric log_metrics[] = {
+const struct metric kafka_broker_metrics[] = {
     {"leads", UNIT_COUNT, METRIC_GAUGE, 0, read_leads, "Partitions led by this broker",
      "이 브로커가 리더인 파티션 수", .sense = SENSE_NEUTRAL},
     {"under_replicated", UNIT_COUNT, METRIC_GAUGE, 0, read_under_replicated,
@@ -120,7 +125,7 @@ const struct metric log_metrics[] = {
     {"end_offset", UNIT_COUNT, METRIC_GAUGE, 0, read_end_offset,
      "Total records written to all partitions", "모든 파티션에 기록된 레코드 수",
      .sense = SENSE_NEUTRAL},
-    {"appended", UNIT_COUNT, METRIC_COUNTER, offsetof(struct log, appended), NULL,
+    {"appended", UNIT_COUNT, METRIC_COUNTER, offsetof(struct kafka_broker, appended), NULL,
      "Records appended by this broker, including replicated ones",
      "이 브로커가 기록한 레코드 수(복제분 포함)", .sense = SENSE_NEUTRAL},
     {"disk", UNIT_SIZE, METRIC_GAUGE, 0, read_disk, "Size of the log files", "로그 파일의 크기",
@@ -134,4 +139,5 @@ const struct metric log_metrics[] = {
      .sense = SENSE_NEUTRAL},
     RESTART_METRIC_ROWS,
 };
-const unsigned log_metric_count = sizeof log_metrics / sizeof *log_metrics;
+const unsigned kafka_broker_metric_count =
+    sizeof kafka_broker_metrics / sizeof *kafka_broker_metrics;

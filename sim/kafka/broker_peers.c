@@ -15,16 +15,17 @@
 
 uint32_t peers_find(const struct world *world, uint32_t id, uint32_t component)
 {
-    const struct log *b = log_of(world, id);
+    const struct kafka_broker *b = kafka_broker_of(world, id);
     for (uint32_t i = 1; component != 0 && i <= b->peers.count; i++)
-        if (log_peer_at(world, b, i)->component == component)
+        if (kafka_broker_peer_at(world, b, i)->component == component)
             return i;
     return 0;
 }
 
 static void connects(struct world *world, uint32_t id, uint32_t number)
 {
-    struct log_peer *peer = log_peer_at(world, log_of(world, id), number);
+    struct kafka_broker_peer *peer =
+        kafka_broker_peer_at(world, kafka_broker_of(world, id), number);
     peer->socket = connector_connect(world, id, peer->component);
     peer->life = component_at(world, peer->component)->life;
     peer->up = peer->fetches = 0;
@@ -33,7 +34,8 @@ static void connects(struct world *world, uint32_t id, uint32_t number)
 
 COLD static void cut_off(struct world *world, uint32_t id, uint32_t number)
 {
-    struct log_peer *peer = log_peer_at(world, log_of(world, id), number);
+    struct kafka_broker_peer *peer =
+        kafka_broker_peer_at(world, kafka_broker_of(world, id), number);
     if (peer->socket != 0)
         tcp_close(world, peer->socket, id);
     peer->socket = peer->up = peer->fetches = 0;
@@ -42,35 +44,35 @@ COLD static void cut_off(struct world *world, uint32_t id, uint32_t number)
 
 static void peer_drop(struct world *world, uint32_t id, uint32_t number)
 {
-    struct log *b = log_of(world, id);
+    struct kafka_broker *b = kafka_broker_of(world, id);
     cut_off(world, id, number);
-    *log_peer_at(world, b, number) = *log_peer_at(world, b, b->peers.count);
-    *log_peer_at(world, b, b->peers.count) = (struct log_peer){0};
+    *kafka_broker_peer_at(world, b, number) = *kafka_broker_peer_at(world, b, b->peers.count);
+    *kafka_broker_peer_at(world, b, b->peers.count) = (struct kafka_broker_peer){0};
     b->peers.count--;
 }
 
 void peers_link(struct world *world, uint32_t id)
 {
-    struct log *b = log_of(world, id);
+    struct kafka_broker *b = kafka_broker_of(world, id);
     for (uint32_t i = b->peers.count; i > 0; i--) {
-        const struct log_peer *peer = log_peer_at(world, b, i);
+        const struct kafka_broker_peer *peer = kafka_broker_peer_at(world, b, i);
         const struct component *other = component_at(world, peer->component);
         if (other->kind != KIND_KAFKA || other->order != peer->order)
             peer_drop(world, id, i); /* it was removed */
     }
-    for (uint32_t i = 0; (i = log_next(world, id, i)) != 0;) {
+    for (uint32_t i = 0; (i = kafka_broker_next(world, id, i)) != 0;) {
         if (i == id || peers_find(world, id, i) != 0)
             continue;
-        struct log_peer *peer = vector_push(&world->region, &b->peers, sizeof *peer);
+        struct kafka_broker_peer *peer = vector_push(&world->region, &b->peers, sizeof *peer);
         if (peer == NULL)
             return;
-        *peer = (struct log_peer){.component = i,
-                                  .order = component_at(world, i)->order,
-                                  .heard_ns = world->now_ns,
-                                  .beat_ns = world->now_ns};
+        *peer = (struct kafka_broker_peer){.component = i,
+                                           .order = component_at(world, i)->order,
+                                           .heard_ns = world->now_ns,
+                                           .beat_ns = world->now_ns};
     }
     for (uint32_t i = 1; i <= b->peers.count; i++) {
-        const struct log_peer *peer = log_peer_at(world, b, i);
+        const struct kafka_broker_peer *peer = kafka_broker_peer_at(world, b, i);
         uint64_t patience_ns = peer->up != 0 ? SILENCE_NS : SETUP_NS;
         if (peer->socket != 0 && peer->asked_ns != TIME_NEVER &&
             peer->asked_ns + patience_ns <= world->now_ns)
@@ -82,7 +84,7 @@ void peers_link(struct world *world, uint32_t id)
 
 void peers_unlink(struct world *world, uint32_t id)
 {
-    vector_clear(&world->region, &log_of(world, id)->peers);
+    vector_clear(&world->region, &kafka_broker_of(world, id)->peers);
 }
 
 void peers_met(struct world *world, uint32_t id, uint32_t component)
@@ -90,7 +92,8 @@ void peers_met(struct world *world, uint32_t id, uint32_t component)
     uint32_t number = peers_find(world, id, component);
     if (number == 0)
         return;
-    const struct log_peer *peer = log_peer_at(world, log_of(world, id), number);
+    const struct kafka_broker_peer *peer =
+        kafka_broker_peer_at(world, kafka_broker_of(world, id), number);
     if (peer->up != 0 && peer->life == component_at(world, component)->life)
         return;
     if (peer->up == 0 && peer->socket != 0 && peer->asked_ns + SECOND_NS > world->now_ns)
@@ -101,7 +104,8 @@ void peers_met(struct world *world, uint32_t id, uint32_t component)
 
 bool peers_say(struct world *world, uint32_t id, uint32_t number, const struct message *what)
 {
-    struct log_peer *peer = log_peer_at(world, log_of(world, id), number);
+    struct kafka_broker_peer *peer =
+        kafka_broker_peer_at(world, kafka_broker_of(world, id), number);
     if (peer->up == 0 || !tcp_send(world, peer->socket, id, what))
         return false;
     if (peer->asked_ns == TIME_NEVER && what->type != KAFKA_ALTER_PARTITION &&
@@ -112,10 +116,10 @@ bool peers_say(struct world *world, uint32_t id, uint32_t number, const struct m
 
 /* --- what sockets tell ------------------------------------------------------------------------ */
 
-static uint32_t number_of(const struct world *world, const struct log *b, uint32_t socket)
+static uint32_t number_of(const struct world *world, const struct kafka_broker *b, uint32_t socket)
 {
     for (uint32_t i = 1; socket != 0 && i <= b->peers.count; i++)
-        if (log_peer_at(world, b, i)->socket == socket)
+        if (kafka_broker_peer_at(world, b, i)->socket == socket)
             return i;
     return 0;
 }
@@ -125,19 +129,19 @@ static void reads(struct world *world, uint32_t id, uint32_t socket)
     uint32_t waiting = tcp_waiting(world, socket, id);
     const struct payload payload = {.u32 = {socket, waiting}};
     if (waiting != 0)
-        cpu_run(world, id, waiting * ANSWER_NS, LOG_EVENT_HEARD, &payload);
+        cpu_run(world, id, waiting * ANSWER_NS, KAFKA_BROKER_EVENT_HEARD, &payload);
 }
 
 void peers_heard(struct world *world, uint32_t id, const struct payload *payload)
 {
     struct message what;
     for (uint32_t i = 0; i < payload->u32[1]; i++) {
-        const struct log *b = log_of(world, id);
+        const struct kafka_broker *b = kafka_broker_of(world, id);
         uint32_t number = number_of(world, b, payload->u32[0]);
         if (number == 0 || !tcp_receive(world, payload->u32[0], id, &what))
             return;
-        log_peer_at(world, b, number)->asked_ns =
-            log_peer_at(world, b, number)->fetches != 0 && what.type != KAFKA_FETCHED
+        kafka_broker_peer_at(world, b, number)->asked_ns =
+            kafka_broker_peer_at(world, b, number)->fetches != 0 && what.type != KAFKA_FETCHED
                 ? world->now_ns
                 : TIME_NEVER;
         if (what.type == KAFKA_FETCHED)
@@ -149,11 +153,11 @@ void peers_heard(struct world *world, uint32_t id, const struct payload *payload
 
 bool peers_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what)
 {
-    struct log *b = log_of(world, id);
+    struct kafka_broker *b = kafka_broker_of(world, id);
     uint32_t number = number_of(world, b, socket);
     if (number == 0)
         return false;
-    struct log_peer *peer = log_peer_at(world, b, number);
+    struct kafka_broker_peer *peer = kafka_broker_peer_at(world, b, number);
     switch (what) {
     case SOCKET_CONNECTED:
         peer->up = peer->all = 1;

@@ -64,7 +64,7 @@ static bool elects(struct world *world, uint32_t id, uint32_t version, uint32_t 
     uint32_t set = live(world, version), node = candidate(world, version, p, p->isr & set);
     if (p->leader != 0 && (bit(p->leader) & set & p->replicas) != 0)
         return false;
-    if (node == 0 && parameter_get(world, id, LOG_UNCLEAN) != 0 &&
+    if (node == 0 && parameter_get(world, id, KAFKA_BROKER_UNCLEAN) != 0 &&
         (node = candidate(world, version, p, set)) != 0) {
         p->isr = bit(node);
         trace(world, id, TRACE_LOG_UNCLEAN, log_node_at(world, version, node)->component, 1);
@@ -83,7 +83,7 @@ static bool elects_all(struct world *world, uint32_t id, uint32_t version)
 /* Who returned leads again what it should: auto.leader.rebalance.enable. */
 static bool balances(struct world *world, uint32_t id, uint32_t version)
 {
-    struct log *b = log_of(world, id);
+    struct kafka_broker *b = kafka_broker_of(world, id);
     uint32_t set = live(world, version);
     bool changed = false;
     if (b->balance_ns + BALANCE_NS > world->now_ns)
@@ -114,13 +114,13 @@ static void fences(struct world *world, uint32_t version, uint32_t node)
 
 static bool is_gone(const struct world *world, uint32_t id, const struct log_node *node)
 {
-    const struct log *b = log_of(world, id);
+    const struct kafka_broker *b = kafka_broker_of(world, id);
     uint32_t peer = peers_find(world, id, node->component);
     if (node->component == id)
         return false;
-    return peer == 0 ||
-           log_peer_at(world, b, peer)->beat_ns + parameter_get(world, id, LOG_SESSION_TIMEOUT) <=
-               world->now_ns;
+    return peer == 0 || kafka_broker_peer_at(world, b, peer)->beat_ns +
+                                parameter_get(world, id, KAFKA_BROKER_SESSION_TIMEOUT) <=
+                            world->now_ns;
 }
 
 static bool is_removed(const struct world *world, uint32_t id, const struct log_node *node)
@@ -142,8 +142,8 @@ static bool sessions_end(struct world *world, uint32_t id, uint32_t version)
         if (node->fenced != 0 || !is_gone(world, id, node))
             continue;
         trace(world, id, TRACE_LOG_FENCED, node->component, 0);
-        log_say(world, id, "Fencing broker {0} because its session has timed out.",
-                node->component);
+        kafka_broker_say(world, id, "Fencing broker {0} because its session has timed out.",
+                         node->component);
         fences(world, version, i);
         changed = true;
     }
@@ -155,7 +155,7 @@ static bool sessions_end(struct world *world, uint32_t id, uint32_t version)
 static uint32_t copies_of(const struct world *world, uint32_t id, uint32_t place, uint32_t nodes)
 {
     return place == 0 ? min_u32(OFFSETS_COPIES, nodes)
-                      : (uint32_t)parameter_get(world, id, LOG_REPLICATION_FACTOR);
+                      : (uint32_t)parameter_get(world, id, KAFKA_BROKER_REPLICATION_FACTOR);
 }
 
 static uint32_t count_of(uint32_t set)
@@ -223,9 +223,9 @@ static uint32_t offline(const struct world *world, uint32_t version)
 /* A copy of the last one, to be changed, with a row for each partition that there should be. */
 static uint32_t draft(struct world *world, uint32_t id, uint32_t more_nodes)
 {
-    const struct log *b = log_of(world, id);
+    const struct kafka_broker *b = kafka_broker_of(world, id);
     const struct log_version last = *log_version(world, b->last);
-    uint32_t wanted = 1 + (uint32_t)parameter_get(world, id, LOG_PARTITIONS);
+    uint32_t wanted = 1 + (uint32_t)parameter_get(world, id, KAFKA_BROKER_PARTITIONS);
     return log_version_new(world, b->last, b->term, last.nodes + more_nodes,
                            last.places > wanted ? last.places : wanted);
 }
@@ -233,7 +233,7 @@ static uint32_t draft(struct world *world, uint32_t id, uint32_t more_nodes)
 /* False: nothing had to change, and the draft is dropped. */
 static bool finish(struct world *world, uint32_t id, uint32_t version, bool changed)
 {
-    uint32_t last = log_of(world, id)->last;
+    uint32_t last = kafka_broker_of(world, id)->last;
     changed |= partitions(world, id, version);
     changed |= elects_all(world, id, version);
     if (!changed) {
@@ -249,24 +249,25 @@ static bool finish(struct world *world, uint32_t id, uint32_t version, bool chan
 
 void controller_begin(struct world *world, uint32_t id)
 {
-    struct log *b = log_of(world, id);
+    struct kafka_broker *b = kafka_broker_of(world, id);
     b->balance_ns = world->now_ns;
     for (uint32_t i = 1; i <= b->peers.count; i++)
-        log_peer_at(world, b, i)->beat_ns = world->now_ns; /* sessions begin anew */
+        kafka_broker_peer_at(world, b, i)->beat_ns = world->now_ns; /* sessions begin anew */
 }
 
-static struct log_plan plan_of(const struct world *world, uint32_t id)
+static struct kafka_broker_plan plan_of(const struct world *world, uint32_t id)
 {
-    return (struct log_plan){.version = log_of(world, id)->last,
-                             .partitions = (uint32_t)parameter_get(world, id, LOG_PARTITIONS),
-                             .copies = (uint32_t)parameter_get(world, id, LOG_REPLICATION_FACTOR),
-                             .unclean = (uint32_t)parameter_get(world, id, LOG_UNCLEAN)};
+    return (struct kafka_broker_plan){
+        .version = kafka_broker_of(world, id)->last,
+        .partitions = (uint32_t)parameter_get(world, id, KAFKA_BROKER_PARTITIONS),
+        .copies = (uint32_t)parameter_get(world, id, KAFKA_BROKER_REPLICATION_FACTOR),
+        .unclean = (uint32_t)parameter_get(world, id, KAFKA_BROKER_UNCLEAN)};
 }
 
 /* Is a broker gone that the last version still has? */
 static bool misses_one(const struct world *world, uint32_t id)
 {
-    uint32_t last = log_of(world, id)->last;
+    uint32_t last = kafka_broker_of(world, id)->last;
     for (uint32_t i = 1; i <= log_version(world, last)->nodes; i++) {
         const struct log_node *node = log_node_at(world, last, i);
         if (is_removed(world, id, node) || (node->fenced == 0 && is_gone(world, id, node)))
@@ -277,10 +278,10 @@ static bool misses_one(const struct world *world, uint32_t id)
 
 void controller_tick(struct world *world, uint32_t id)
 {
-    struct log *b = log_of(world, id);
+    struct kafka_broker *b = kafka_broker_of(world, id);
     if (b->role != QUORUM_LEADER)
         return;
-    const struct log_plan plan = plan_of(world, id);
+    const struct kafka_broker_plan plan = plan_of(world, id);
     if (memcmp(&plan, &b->fulfilled, sizeof plan) == 0 &&
         b->balance_ns + BALANCE_NS > world->now_ns && !misses_one(world, id))
         return; /* a look at each partition would find what the last one found */
@@ -308,17 +309,17 @@ static bool registers(struct world *world, uint32_t version, uint32_t node, uint
 
 void controller_beat(struct world *world, uint32_t id, uint32_t from, const struct message *what)
 {
-    struct log *b = log_of(world, id);
+    struct kafka_broker *b = kafka_broker_of(world, id);
     uint32_t peer = peers_find(world, id, from), node = log_node_of(world, b->last, from);
     bool stops = what->flags != 0;
     if (b->role != QUORUM_LEADER)
         return;
     if (peer != 0)
-        log_peer_at(world, b, peer)->beat_ns = world->now_ns;
+        kafka_broker_peer_at(world, b, peer)->beat_ns = world->now_ns;
     if (node != 0 && log_node_at(world, b->last, node)->life == what->kafka.first &&
         log_node_at(world, b->last, node)->fenced == stops)
         return;
-    uint32_t version = node == 0 && log_version(world, b->last)->nodes == LOG_NODES_MOST
+    uint32_t version = node == 0 && log_version(world, b->last)->nodes == KAFKA_BROKER_NODES_MOST
                            ? 0
                            : draft(world, id, node == 0);
     if (version == 0)
@@ -334,7 +335,8 @@ void controller_beat(struct world *world, uint32_t id, uint32_t from, const stru
     if (!stops && log_node_at(world, version, node)->fenced != 0) {
         log_node_at(world, version, node)->fenced = 0;
         trace(world, id, TRACE_LOG_UNFENCED, from, 0);
-        log_say(world, id, "The request from broker {0} to unfence has been granted.", from);
+        kafka_broker_say(world, id, "The request from broker {0} to unfence has been granted.",
+                         from);
     }
     finish(world, id, version, true);
 }
@@ -342,7 +344,7 @@ void controller_beat(struct world *world, uint32_t id, uint32_t from, const stru
 /* A leader wants another in-sync set. */
 void controller_alter(struct world *world, uint32_t id, uint32_t from, const struct message *what)
 {
-    const struct log *b = log_of(world, id);
+    const struct kafka_broker *b = kafka_broker_of(world, id);
     uint32_t place = what->kafka.place, node = log_node_of(world, b->last, from);
     if (b->role != QUORUM_LEADER || node == 0 || place >= log_version(world, b->last)->places)
         return;
@@ -362,8 +364,8 @@ void controller_alter(struct world *world, uint32_t id, uint32_t from, const str
 
 static bool is_empty(const struct world *world, uint32_t id)
 {
-    for (uint32_t i = 0; (i = log_next(world, id, i)) != 0;) {
-        const struct log *b = log_of(world, i);
+    for (uint32_t i = 0; (i = kafka_broker_next(world, id, i)) != 0;) {
+        const struct kafka_broker *b = kafka_broker_of(world, i);
         for (uint32_t place = 0; place < b->replicas.count; place++)
             if (replica_end(replica_at(world, b, place)) != 0)
                 return false;
@@ -374,15 +376,15 @@ static bool is_empty(const struct world *world, uint32_t id)
 static uint32_t controller_of(struct world *world, uint32_t id)
 {
     bool alone = true;
-    for (uint32_t i = 0; (i = log_next(world, id, i)) != 0;) {
+    for (uint32_t i = 0; (i = kafka_broker_next(world, id, i)) != 0;) {
         alone = alone && i == id;
-        if (i != id && log_serves(world, i) && component_at(world, i)->paused == 0 &&
-            log_of(world, i)->role == QUORUM_LEADER)
+        if (i != id && kafka_broker_serves(world, i) && component_at(world, i)->paused == 0 &&
+            kafka_broker_of(world, i)->role == QUORUM_LEADER)
             return i;
     }
     if (!alone)
         return 0;
-    struct log *b = log_of(world, id);
+    struct kafka_broker *b = kafka_broker_of(world, id);
     b->term = 1;
     b->voted = id;
     b->role = QUORUM_LEADER;
@@ -407,21 +409,21 @@ void controller_welcome(struct world *world, uint32_t id)
     }
     partitions(world, controller, version);
     elects_all(world, controller, version);
-    for (uint32_t i = 0; (i = log_next(world, id, i)) != 0;) {
-        struct log *b = log_of(world, i);
-        if (!log_serves(world, i) || component_at(world, i)->paused != 0)
+    for (uint32_t i = 0; (i = kafka_broker_next(world, id, i)) != 0;) {
+        struct kafka_broker *b = kafka_broker_of(world, i);
+        if (!kafka_broker_serves(world, i) || component_at(world, i)->paused != 0)
             continue;
         peers_link(world, i);
         if (i == controller)
             controller_begin(world, i);
-        b->term = log_of(world, controller)->term;
+        b->term = kafka_broker_of(world, controller)->term;
         b->controller = controller;
         b->heard_ns = world->now_ns;
         b->last = b->synced = version;
         for (uint32_t k = 1; k <= b->peers.count; k++)
-            log_peer_at(world, b, k)->appended = version;
+            kafka_broker_peer_at(world, b, k)->appended = version;
     }
-    for (uint32_t i = 0; (i = log_next(world, id, i)) != 0;)
-        if (log_serves(world, i) && component_at(world, i)->paused == 0)
+    for (uint32_t i = 0; (i = kafka_broker_next(world, id, i)) != 0;)
+        if (kafka_broker_serves(world, i) && component_at(world, i)->paused == 0)
             roles_take(world, i, version);
 }

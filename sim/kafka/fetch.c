@@ -24,10 +24,10 @@ static inline bool consumer_diverges(const struct world *world, const struct rep
 }
 
 /* The asker wants nothing of the partition, or has all of it. */
-static inline bool is_content(const struct world *world, const struct log *b,
-                              const struct log_channel *c, uint32_t place)
+static inline bool is_content(const struct world *world, const struct kafka_broker *b,
+                              const struct kafka_broker_channel *c, uint32_t place)
 {
-    const struct kafka_wish *wish = log_wish_at(world, c, place);
+    const struct kafka_wish *wish = kafka_broker_wish_at(world, c, place);
     const struct replica *r = place < b->replicas.count ? replica_at(world, b, place) : NULL;
     if (wish->offset == KAFKA_NO_OFFSET)
         return true;
@@ -39,10 +39,11 @@ static inline bool is_content(const struct world *world, const struct log *b,
 }
 
 /* Which records an asker that is not content gets; false: nothing is to be said yet. */
-static bool part_of(const struct world *world, const struct log *b, const struct log_channel *c,
-                    uint32_t place, struct kafka_part *part, uint32_t *bytes)
+static bool part_of(const struct world *world, const struct kafka_broker *b,
+                    const struct kafka_broker_channel *c, uint32_t place, struct kafka_part *part,
+                    uint32_t *bytes)
 {
-    const struct kafka_wish *wish = log_wish_at(world, c, place);
+    const struct kafka_wish *wish = kafka_broker_wish_at(world, c, place);
     const struct replica *r = place < b->replicas.count ? replica_at(world, b, place) : NULL;
     *part = (struct kafka_part){.place = place, .offset = wish->offset};
     *bytes = 30;
@@ -82,11 +83,12 @@ static bool part_of(const struct world *world, const struct log *b, const struct
 static void parts_write(struct world *world, uint32_t id, uint32_t channel, struct message *answer,
                         uint32_t room, const struct kafka_part *last)
 {
-    const struct log *b = log_of(world, id);
-    const struct log_channel *c = log_channel_at(world, b, channel);
+    const struct kafka_broker *b = kafka_broker_of(world, id);
+    const struct kafka_broker_channel *c = kafka_broker_channel_at(world, b, channel);
     uint32_t peer = c->follower == 0 ? tcp_peer(world, c->socket, id) : 0, bytes, used = 0;
     unsigned char *at = payload_write(world, answer, room);
-    PLACES_EACH (place, &c->news) {
+    PARTITION_SET_EACH(place, &c->news)
+    {
         struct kafka_part part = *last;
         if (at == NULL || place > last->place ||
             (place < last->place && !part_of(world, b, c, place, &part, &bytes)))
@@ -100,25 +102,27 @@ static void parts_write(struct world *world, uint32_t id, uint32_t channel, stru
             if (write != 0)
                 trace(world, id, TRACE_LOG_FETCHED, write, peer);
         }
-        if (part.error == KAFKA_NOT_LEADER && (c->flags & LOG_CHANNEL_BROKER) != 0) /* said once */
-            log_wish_at(world, c, place)->offset = KAFKA_NO_OFFSET;
+        if (part.error == KAFKA_NOT_LEADER &&
+            (c->flags & KAFKA_BROKER_CHANNEL_BROKER) != 0) /* said once */
+            kafka_broker_wish_at(world, c, place)->offset = KAFKA_NO_OFFSET;
     }
 }
 
 /* Answers when there is something, or when it has waited long enough. */
 static void serve(struct world *world, uint32_t id, uint32_t channel)
 {
-    struct log *b = log_of(world, id);
-    struct log_channel *c = log_channel_at(world, b, channel);
+    struct kafka_broker *b = kafka_broker_of(world, id);
+    struct kafka_broker_channel *c = kafka_broker_channel_at(world, b, channel);
     struct message answer = kafka_message(KAFKA_FETCHED);
     struct kafka_part last = {0};
     uint32_t room = 0, bytes = 0;
     if (!tcp_writable(world, c->socket, id))
         return;
-    PLACES_EACH (place, &c->news) {
+    PARTITION_SET_EACH(place, &c->news)
+    {
         struct kafka_part part;
         if (is_content(world, b, c, place) || !part_of(world, b, c, place, &part, &bytes)) {
-            places_drop(&c->news, place);
+            partition_set_drop(&c->news, place);
             continue;
         }
         last = part;
@@ -131,59 +135,60 @@ static void serve(struct world *world, uint32_t id, uint32_t channel)
         return;
     if (room != 0)
         parts_write(world, id, channel, &answer, room, &last);
-    c = log_channel_at(world, b, channel);
-    c->flags &= ~(uint32_t)LOG_CHANNEL_FETCHES;
+    c = kafka_broker_channel_at(world, b, channel);
+    c->flags &= ~(uint32_t)KAFKA_BROKER_CHANNEL_FETCHES;
     tcp_send(world, c->socket, id, &answer);
 }
 
-static void wish_changed(const struct world *world, const struct log *b, struct log_channel *c,
-                         uint32_t place)
+static void wish_changed(const struct world *world, const struct kafka_broker *b,
+                         struct kafka_broker_channel *c, uint32_t place)
 {
-    places_add(&c->news, place);
+    partition_set_add(&c->news, place);
     if (c->follower != 0)
         leader_follower_wake(world, b, c, place);
 }
 
-void leader_changed(const struct world *world, const struct log *b, uint32_t place,
-                    enum log_audience whom)
+void leader_changed(const struct world *world, const struct kafka_broker *b, uint32_t place,
+                    enum kafka_broker_audience whom)
 {
     for (uint32_t i = 1; i <= b->channels.count; i++) {
-        struct log_channel *c = log_channel_at(world, b, i);
+        struct kafka_broker_channel *c = kafka_broker_channel_at(world, b, i);
         if (place < c->wishes.count &&
-            (whom & (c->follower != 0 ? LOG_FOR_FOLLOWERS : LOG_FOR_CONSUMERS)) != 0)
+            (whom & (c->follower != 0 ? KAFKA_BROKER_FOR_FOLLOWERS : KAFKA_BROKER_FOR_CONSUMERS)) !=
+                0)
             wish_changed(world, b, c, place);
     }
 }
 
 void leader_serve(struct world *world, uint32_t id)
 {
-    const struct log *b = log_of(world, id);
+    const struct kafka_broker *b = kafka_broker_of(world, id);
     uint32_t news = b->news;
     for (uint32_t i = 1; i <= b->channels.count; i++) {
-        const struct log_channel *c = log_channel_at(world, b, i);
+        const struct kafka_broker_channel *c = kafka_broker_channel_at(world, b, i);
         if (c->unsent.count != 0)
-            log_channel_flush(world, id, i);
-        if (c->socket == 0 || (c->flags & LOG_CHANNEL_FETCHES) == 0)
+            kafka_broker_channel_flush(world, id, i);
+        if (c->socket == 0 || (c->flags & KAFKA_BROKER_CHANNEL_FETCHES) == 0)
             continue;
-        bool asks =
-            news == LOG_NEWS_MANY || (news != 0 && news <= c->wishes.count &&
-                                      log_wish_at(world, c, news - 1)->offset != KAFKA_NO_OFFSET);
+        bool asks = news == KAFKA_BROKER_NEWS_MANY ||
+                    (news != 0 && news <= c->wishes.count &&
+                     kafka_broker_wish_at(world, c, news - 1)->offset != KAFKA_NO_OFFSET);
         if (asks || c->until_ns <= world->now_ns)
             serve(world, id, i);
     }
-    log_of(world, id)->news = 0;
+    kafka_broker_of(world, id)->news = 0;
 }
 
 void leader_fetch(struct world *world, uint32_t id, uint32_t channel, const struct message *what)
 {
-    const struct log *b = log_of(world, id);
-    struct log_channel *c = log_channel_at(world, b, channel);
+    const struct kafka_broker *b = kafka_broker_of(world, id);
+    struct kafka_broker_channel *c = kafka_broker_channel_at(world, b, channel);
     const struct kafka_wish *wishes = payload_of(world, what);
     uint32_t count = what->payload_bytes / (uint32_t)sizeof *wishes;
     if ((what->flags & KAFKA_ALL) != 0)
         leader_follower_wake_all(world, b, c);
     for (uint32_t i = 0; (what->flags & KAFKA_ALL) != 0 && i < c->wishes.count; i++)
-        log_wish_at(world, c, i)->offset = KAFKA_NO_OFFSET;
+        kafka_broker_wish_at(world, c, i)->offset = KAFKA_NO_OFFSET;
     for (uint32_t i = 0; i < count; i++) {
         const struct kafka_wish wish = wishes[i];
         while (c->wishes.count <= wish.place) {
@@ -192,21 +197,21 @@ void leader_fetch(struct world *world, uint32_t id, uint32_t channel, const stru
                 return;
             *row = (struct kafka_wish){.place = c->wishes.count - 1, .offset = KAFKA_NO_OFFSET};
         }
-        *log_wish_at(world, c, wish.place) = wish;
+        *kafka_broker_wish_at(world, c, wish.place) = wish;
         wish_changed(world, b, c, wish.place);
     }
-    c->flags |= LOG_CHANNEL_FETCHES;
+    c->flags |= KAFKA_BROKER_CHANNEL_FETCHES;
     c->until_ns = world->now_ns + WAIT_NS;
     if (c->follower != 0)
         leader_follower_says(world, id, channel);
-    c = log_channel_at(world, b, channel);
-    if (c->socket != 0 && (c->flags & LOG_CHANNEL_FETCHES) != 0)
+    c = kafka_broker_channel_at(world, b, channel);
+    if (c->socket != 0 && (c->flags & KAFKA_BROKER_CHANNEL_FETCHES) != 0)
         serve(world, id, channel);
 }
 
 void leader_list(struct world *world, uint32_t id, uint32_t channel, const struct message *what)
 {
-    const struct log *b = log_of(world, id);
+    const struct kafka_broker *b = kafka_broker_of(world, id);
     const struct replica *r =
         what->kafka.place < b->replicas.count ? replica_at(world, b, what->kafka.place) : NULL;
     struct message answer = kafka_message(KAFKA_OFFSET);
@@ -217,5 +222,6 @@ void leader_list(struct world *world, uint32_t id, uint32_t channel, const struc
         answer.kafka.error = KAFKA_NOT_LEADER;
     else
         answer.kafka.offset = what->kafka.first != 0 ? r->high : r->start;
-    log_answer(world, id, channel, log_channel_at(world, b, channel)->serial, &answer);
+    kafka_broker_answer(world, id, channel, kafka_broker_channel_at(world, b, channel)->serial,
+                        &answer);
 }

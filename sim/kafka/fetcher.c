@@ -11,9 +11,9 @@ struct source {
     uint32_t remembers; /* 1: the broker has an earlier fetch of this connection */
     uint32_t refused;   /* 1: a fetch could not be sent in this look */
     uint32_t unused;
-    struct places wanted;  /* the position is known, and no records are buffered */
-    struct places asked;   /* by the fetch under way */
-    struct places changed; /* since the last fetch */
+    struct partition_set wanted;  /* the position is known, and no records are buffered */
+    struct partition_set asked;   /* by the fetch under way */
+    struct partition_set changed; /* since the last fetch */
 };
 
 static struct source *source_at(const struct world *world, const struct fetcher *f, uint32_t row)
@@ -35,8 +35,8 @@ COLD static void part_move(struct world *world, struct fetcher *f, uint32_t plac
 {
     struct fetcher_part *part = fetcher_part(world, f, place);
     if (part->source != 0) {
-        places_drop(&source_at(world, f, part->source)->wanted, place);
-        places_add(&source_at(world, f, part->source)->changed, place);
+        partition_set_drop(&source_at(world, f, part->source)->wanted, place);
+        partition_set_add(&source_at(world, f, part->source)->changed, place);
     }
     part->source = source_find(world, f, leader);
     if (part->source != 0 || leader == 0)
@@ -54,16 +54,16 @@ void fetcher_changed(struct world *world, struct fetcher *f, const struct log_vi
     const struct fetcher_part *part = fetcher_part(world, f, place);
     uint32_t leader = view_leader(world, view, place);
     struct source *s = part->source == 0 ? NULL : source_at(world, f, part->source);
-    if (s == NULL || (s->broker != leader && !places_has(&s->asked, place))) {
+    if (s == NULL || (s->broker != leader && !partition_set_has(&s->asked, place))) {
         part_move(world, f, place, leader);
         s = part->source == 0 ? NULL : source_at(world, f, part->source);
     }
-    places_put(&f->unsure, place,
-               s == NULL || s->broker != leader || part->position == POSITION_UNKNOWN);
+    partition_set_put(&f->unsure, place,
+                      s == NULL || s->broker != leader || part->position == POSITION_UNKNOWN);
     if (s == NULL)
         return;
-    places_put(&s->wanted, place, part->position == POSITION_KNOWN && part->buffered == 0);
-    places_add(&s->changed, place);
+    partition_set_put(&s->wanted, place, part->position == POSITION_KNOWN && part->buffered == 0);
+    partition_set_add(&s->changed, place);
 }
 
 void fetcher_assign(struct world *world, struct fetcher *f, uint32_t first, uint32_t count)
@@ -72,7 +72,7 @@ void fetcher_assign(struct world *world, struct fetcher *f, uint32_t first, uint
     while (f->parts.count < count) {
         if (vector_push(&world->region, &f->parts, sizeof(struct fetcher_part)) == NULL)
             return;
-        places_add(&f->unsure, first + f->parts.count - 1);
+        partition_set_add(&f->unsure, first + f->parts.count - 1);
     }
 }
 
@@ -89,18 +89,18 @@ static void fetch_from(struct world *world, uint32_t id, struct fetcher *f, stru
                        struct source *s)
 {
     struct message fetch = kafka_message(KAFKA_FETCH);
-    const struct places *named = s->remembers != 0 ? &s->changed : &s->wanted;
+    const struct partition_set *named = s->remembers != 0 ? &s->changed : &s->wanted;
     if (named->count != 0) {
         struct kafka_wish *wish =
             payload_write(world, &fetch, named->count * (uint32_t)sizeof *wish);
         if (wish == NULL)
             return;
-        PLACES_EACH (place, named)
-            *wish++ = (struct kafka_wish){.place = place,
-                                          .epoch = fetcher_part(world, f, place)->epoch,
-                                          .offset = places_has(&s->wanted, place)
-                                                        ? fetcher_part(world, f, place)->next
-                                                        : KAFKA_NO_OFFSET};
+        PARTITION_SET_EACH(place, named)
+        *wish++ = (struct kafka_wish){.place = place,
+                                      .epoch = fetcher_part(world, f, place)->epoch,
+                                      .offset = partition_set_has(&s->wanted, place)
+                                                    ? fetcher_part(world, f, place)->next
+                                                    : KAFKA_NO_OFFSET};
     }
     if (s->remembers == 0)
         fetch.flags = KAFKA_ALL;
@@ -110,7 +110,7 @@ static void fetch_from(struct world *world, uint32_t id, struct fetcher *f, stru
         return;
     s->remembers = 1;
     s->asked = s->wanted;
-    places_clear(&s->changed);
+    partition_set_clear(&s->changed);
 }
 
 static bool may_fetch(const struct source *s)
@@ -137,7 +137,8 @@ COLD static void unsure_look(struct world *world, uint32_t id, struct fetcher *f
     const struct fetcher_part *part = fetcher_part(world, f, place);
     uint32_t leader = view_leader(world, view, place);
     if (part->source != 0 && source_at(world, f, part->source)->broker != leader) {
-        places_drop(&source_at(world, f, part->source)->asked, place); /* another one leads now */
+        partition_set_drop(&source_at(world, f, part->source)->asked,
+                           place); /* another one leads now */
         fetcher_changed(world, f, view, place);
     }
     if (leader == 0)
@@ -150,10 +151,10 @@ COLD static void unsure_look(struct world *world, uint32_t id, struct fetcher *f
 static uint32_t wanted_from(const struct world *world, const struct fetcher *f, uint32_t from,
                             struct source **of)
 {
-    uint32_t first = PLACES_END;
+    uint32_t first = PARTITION_SET_END;
     for (uint32_t row = 1; row <= f->sources.count; row++) {
         struct source *s = source_at(world, f, row);
-        uint32_t place = may_fetch(s) ? places_from(&s->wanted, from) : PLACES_END;
+        uint32_t place = may_fetch(s) ? partition_set_from(&s->wanted, from) : PARTITION_SET_END;
         *of = place < first ? s : *of;
         first = place < first ? place : first;
     }
@@ -164,19 +165,20 @@ void fetcher_look(struct world *world, uint32_t id, struct fetcher *f, struct lo
                   unsigned flags)
 {
     for (uint32_t i = 0; f->answers != view->answers && i < f->parts.count; i++)
-        places_add(&f->unsure, f->first + i); /* each may have another leader */
+        partition_set_add(&f->unsure, f->first + i); /* each may have another leader */
     f->answers = view->answers;
-    PLACES_EACH (place, &f->unsure)
-        fetcher_changed(world, f, view, place);
+    PARTITION_SET_EACH(place, &f->unsure)
+    fetcher_changed(world, f, view, place);
     bool refused = false;
     for (uint32_t from = 0;;) {
         struct source *s = NULL;
-        uint32_t unsure = places_from(&f->unsure, from);
+        uint32_t unsure = partition_set_from(&f->unsure, from);
         uint32_t wanted =
-            (flags & FETCHER_FETCHES) != 0 ? wanted_from(world, f, from, &s) : PLACES_END;
-        if (unsure != PLACES_END && unsure <= wanted) {
+            (flags & FETCHER_FETCHES) != 0 ? wanted_from(world, f, from, &s) : PARTITION_SET_END;
+        if (unsure != PARTITION_SET_END && unsure <= wanted) {
             unsure_look(world, id, f, view, unsure, (flags & FETCHER_LATEST) != 0);
-            from = places_has(&f->unsure, unsure) ? unsure + 1 : unsure; /* it may be wanted now */
+            from = partition_set_has(&f->unsure, unsure) ? unsure + 1
+                                                         : unsure; /* it may be wanted now */
         } else if (s != NULL) {
             fetch_from(world, id, f, view, s);
             refused = refused || s->refused != 0;
@@ -191,8 +193,8 @@ void fetcher_look(struct world *world, uint32_t id, struct fetcher *f, struct lo
 
 /* --- answers ---------------------------------------------------------------------------------- */
 
-const struct places *fetcher_asked(const struct world *world, const struct fetcher *f,
-                                   uint32_t broker)
+const struct partition_set *fetcher_asked(const struct world *world, const struct fetcher *f,
+                                          uint32_t broker)
 {
     uint32_t row = source_find(world, f, broker);
     return row == 0 ? NULL : &source_at(world, f, row)->asked;
@@ -220,7 +222,7 @@ void fetcher_answered(struct world *world, struct fetcher *f, uint32_t broker)
 {
     uint32_t row = source_find(world, f, broker);
     if (row != 0)
-        source_at(world, f, row)->asked = (struct places){0};
+        source_at(world, f, row)->asked = (struct partition_set){0};
 }
 
 void fetcher_cut_off(struct world *world, struct fetcher *f, uint32_t broker)

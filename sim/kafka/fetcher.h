@@ -26,8 +26,8 @@ struct fetcher {
     struct vector parts;   /* struct fetcher_part by place - first */
     struct vector sources; /* a row for each broker that has led a part */
     uint32_t first;
-    uint32_t answers;     /* of the view, when the parts were last sorted by leader */
-    struct places unsure; /* no position, no leader, or asked of an earlier leader */
+    uint32_t answers;            /* of the view, when the parts were last sorted by leader */
+    struct partition_set unsure; /* no position, no leader, or asked of an earlier leader */
 };
 
 /* NULL: it does not read that one. */
@@ -55,8 +55,8 @@ void fetcher_look(struct world *world, uint32_t id, struct fetcher *f, struct lo
                   unsigned flags);
 
 /* The places that an answer from this broker is awaited for; NULL: none. */
-const struct places *fetcher_asked(const struct world *world, const struct fetcher *f,
-                                   uint32_t broker);
+const struct partition_set *fetcher_asked(const struct world *world, const struct fetcher *f,
+                                          uint32_t broker);
 /* Applies one partition of a fetch response to the position.  Returns true if the caller should
  * take its records, advancing `next` for each. */
 bool fetcher_accept(struct world *world, struct fetcher_part *part, struct log_view *view,

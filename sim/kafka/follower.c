@@ -11,32 +11,35 @@
 #define BACKOFF_NS (100 * MS_NS) /* after an error; replica.fetch.backoff.ms is 1 s */
 
 /* Which partitions it follows there: after a change of roles or logs, and for a new connection. */
-COLD static void peer_count(const struct world *world, const struct log *b, struct log_peer *peer)
+COLD static void peer_count(const struct world *world, const struct kafka_broker *b,
+                            struct kafka_broker_peer *peer)
 {
-    places_clear(&peer->untold);
+    partition_set_clear(&peer->untold);
     for (uint32_t place = 0; place < b->replicas.count; place++) {
         const struct replica *r = replica_at(world, b, place);
         if (r->role == REPLICA_FOLLOWS && r->leader == peer->component)
-            places_add(&peer->untold, place);
+            partition_set_add(&peer->untold, place);
     }
     peer->follows = peer->untold.count;
     peer->counted = 1;
 }
 
 /* Keeps those of which it has something to say. */
-static void untold_sift(const struct world *world, const struct log *b, struct log_peer *peer)
+static void untold_sift(const struct world *world, const struct kafka_broker *b,
+                        struct kafka_broker_peer *peer)
 {
-    PLACES_EACH (place, &peer->untold) {
+    PARTITION_SET_EACH(place, &peer->untold)
+    {
         const struct replica *r = replica_at(world, b, place);
         if (r->told == replica_end(r) && r->told_epoch == replica_last_epoch(world, r))
-            places_drop(&peer->untold, place);
+            partition_set_drop(&peer->untold, place);
     }
 }
 
 void follower_fetch(struct world *world, uint32_t id, uint32_t number)
 {
-    const struct log *b = log_of(world, id);
-    struct log_peer *peer = log_peer_at(world, b, number);
+    const struct kafka_broker *b = kafka_broker_of(world, id);
+    struct kafka_broker_peer *peer = kafka_broker_peer_at(world, b, number);
     if (peer->up == 0 || peer->fetches != 0 || peer->fetch_ns > world->now_ns)
         return;
     if (peer->counted == 0)
@@ -50,14 +53,15 @@ void follower_fetch(struct world *world, uint32_t id, uint32_t number)
     struct kafka_wish *wish =
         count == 0 ? NULL : payload_write(world, &fetch, count * (uint32_t)sizeof *wish);
     if (wish != NULL)
-        PLACES_EACH (place, &peer->untold) {
+        PARTITION_SET_EACH(place, &peer->untold)
+        {
             struct replica *r = replica_at(world, b, place);
             r->told = replica_end(r);
             r->told_epoch = replica_last_epoch(world, r);
             *wish++ =
                 (struct kafka_wish){.place = place, .epoch = r->told_epoch, .offset = r->told};
         }
-    places_clear(&peer->untold);
+    partition_set_clear(&peer->untold);
     fetch.bytes += 20 * count;
     fetch.flags = peer->all != 0 ? KAFKA_ALL : 0;
     peer->fetches = peers_say(world, id, number, &fetch);
@@ -77,21 +81,21 @@ static bool takes(struct world *world, uint32_t id, const struct kafka_part *par
             return false;
         if (write == 0)
             continue;
-        track_replica(world, write, 1, 1, LOST_CAUSES);
+        message_tracking_replica(world, write, 1, 1, LOST_CAUSES);
         trace(world, id, TRACE_LOG_COPIED, write, part->offset + i);
     }
     return true;
 }
 
 /* False: its process is gone. */
-static bool part_heard(struct world *world, uint32_t id, struct log_peer *peer,
+static bool part_heard(struct world *world, uint32_t id, struct kafka_broker_peer *peer,
                        const struct kafka_part *part, const uint32_t *records)
 {
-    const struct log *b = log_of(world, id);
+    const struct kafka_broker *b = kafka_broker_of(world, id);
     struct replica *r = replica_at(world, b, part->place);
     if (r->role != REPLICA_FOLLOWS || r->leader != peer->component)
         return true;
-    places_add(&peer->untold, part->place);
+    partition_set_add(&peer->untold, part->place);
     if (part->error == KAFKA_DIVERGING) {
         const struct epoch_start own = replica_epoch_end(world, r, part->epoch);
         replica_cut(world, id, part->place, own.offset < part->offset ? own.offset : part->offset,
@@ -114,7 +118,8 @@ static bool part_heard(struct world *world, uint32_t id, struct log_peer *peer,
 
 void follower_heard(struct world *world, uint32_t id, uint32_t number, const struct message *what)
 {
-    struct log_peer *peer = log_peer_at(world, log_of(world, id), number);
+    struct kafka_broker_peer *peer =
+        kafka_broker_peer_at(world, kafka_broker_of(world, id), number);
     uint32_t at = 0;
     peer->fetches = 0;
     while (at < what->payload_bytes) {

@@ -18,34 +18,35 @@
 #define KEPT_NS          (7 * 86400 * SECOND_NS) /* offsets.retention.minutes */
 #define OFFSET_BYTES     120u                    /* of a record with a position */
 
-static struct log_group *group_at(const struct world *world, const struct log *b, uint32_t group)
+static struct kafka_broker_group *group_at(const struct world *world, const struct kafka_broker *b,
+                                           uint32_t group)
 {
     return vector_at(&world->region, &b->groups, group - 1);
 }
 
-static struct log_group *group_need(struct world *world, uint32_t id, uint32_t group)
+static struct kafka_broker_group *group_need(struct world *world, uint32_t id, uint32_t group)
 {
-    struct log *b = log_of(world, id);
+    struct kafka_broker *b = kafka_broker_of(world, id);
     while (b->groups.count < group)
-        if (vector_push(&world->region, &b->groups, sizeof(struct log_group)) == NULL)
+        if (vector_push(&world->region, &b->groups, sizeof(struct kafka_broker_group)) == NULL)
             return NULL;
     return group_at(world, b, group);
 }
 
-static struct group_member *member_at(const struct world *world, const struct log_group *g,
+static struct group_member *member_at(const struct world *world, const struct kafka_broker_group *g,
                                       uint32_t i)
 {
     return vector_at(&world->region, &g->members, i);
 }
 
-static void member_drop(const struct world *world, struct log_group *g, uint32_t i)
+static void member_drop(const struct world *world, struct kafka_broker_group *g, uint32_t i)
 {
     *member_at(world, g, i) = *member_at(world, g, g->members.count - 1);
     *member_at(world, g, g->members.count - 1) = (struct group_member){0};
     g->members.count--;
 }
 
-static struct group_member *member_of(const struct world *world, const struct log_group *g,
+static struct group_member *member_of(const struct world *world, const struct kafka_broker_group *g,
                                       uint32_t component, uint32_t life)
 {
     for (uint32_t i = 0; i < g->members.count; i++)
@@ -59,7 +60,7 @@ static struct group_member *member_of(const struct world *world, const struct lo
 void group_record(struct world *world, uint32_t id, uint32_t record)
 {
     const struct log_record *what = log_record(world, record);
-    struct log_group *g = group_need(world, id, what->producer);
+    struct kafka_broker_group *g = group_need(world, id, what->producer);
     if (g == NULL)
         return;
     g->empty_ns = what->time_ns; /* until somebody is in it */
@@ -76,7 +77,7 @@ void group_record(struct world *world, uint32_t id, uint32_t record)
 }
 
 /* The members as the last generation had them: their sessions begin anew. */
-static void restore(struct world *world, struct log_group *g)
+static void restore(struct world *world, struct kafka_broker_group *g)
 {
     const struct log_record *what = g->block == 0 ? NULL : log_record(world, g->block);
     for (uint32_t i = 0; what != NULL && i < what->count; i++) {
@@ -93,7 +94,7 @@ static void restore(struct world *world, struct log_group *g)
 
 void group_forget(struct world *world, uint32_t id)
 {
-    struct log *b = log_of(world, id);
+    struct kafka_broker *b = kafka_broker_of(world, id);
     for (uint32_t i = 1; i <= b->groups.count; i++) {
         vector_clear(&world->region, &group_at(world, b, i)->members);
         vector_clear(&world->region, &group_at(world, b, i)->positions);
@@ -104,7 +105,7 @@ void group_forget(struct world *world, uint32_t id)
 
 void group_reload(struct world *world, uint32_t id)
 {
-    struct log *b = log_of(world, id);
+    struct kafka_broker *b = kafka_broker_of(world, id);
     const struct replica *r = replica_at(world, b, 0);
     group_forget(world, id);
     for (uint64_t at = r->start; at < replica_end(r); at++)
@@ -115,7 +116,7 @@ void group_reload(struct world *world, uint32_t id)
 
 static bool members_write(struct world *world, uint32_t id, uint32_t group)
 {
-    const struct log_group *g = group_at(world, log_of(world, id), group);
+    const struct kafka_broker_group *g = group_at(world, kafka_broker_of(world, id), group);
     uint32_t bytes = g->members.count * (uint32_t)sizeof(struct group_member);
     uint32_t record = log_record_new(world, 1);
     ref block = bytes == 0 ? 0 : arena_take(&world->region, bytes);
@@ -136,34 +137,34 @@ static bool members_write(struct world *world, uint32_t id, uint32_t group)
 
 static void joined_say(struct world *world, uint32_t id, uint32_t group, struct group_member *m)
 {
-    const struct log_group *g = group_at(world, log_of(world, id), group);
+    const struct kafka_broker_group *g = group_at(world, kafka_broker_of(world, id), group);
     struct message answer = kafka_message(KAFKA_JOINED);
     answer.kafka.place = group;
     answer.kafka.epoch = g->generation;
     answer.kafka.first = m->first;
     answer.kafka.count = m->count;
     answer.flags = m == member_at(world, g, 0) ? KAFKA_LEADS : 0;
-    log_answer(world, id, m->channel, m->serial, &answer);
+    kafka_broker_answer(world, id, m->channel, m->serial, &answer);
 }
 
 void group_resign(struct world *world, uint32_t id)
 {
-    const struct log *b = log_of(world, id);
+    const struct kafka_broker *b = kafka_broker_of(world, id);
     struct message answer = kafka_message(KAFKA_JOINED);
     answer.kafka.error = KAFKA_NOT_COORDINATOR;
     for (uint32_t i = 1; i <= b->groups.count; i++) {
-        const struct log_group *g = group_at(world, b, i);
+        const struct kafka_broker_group *g = group_at(world, b, i);
         for (uint32_t k = 0; k < g->members.count; k++) {
             struct group_member *m = member_at(world, g, k);
             if (m->joined != 0)
-                log_answer(world, id, m->channel, m->serial, &answer);
+                kafka_broker_answer(world, id, m->channel, m->serial, &answer);
             m->joined = 0;
         }
     }
 }
 
 /* How many of the group come before this one, in the order in which they were added. */
-static uint32_t rank_of(const struct world *world, const struct log_group *g,
+static uint32_t rank_of(const struct world *world, const struct kafka_broker_group *g,
                         const struct group_member *m)
 {
     uint32_t before = 0, order = component_at(world, m->component)->order;
@@ -178,7 +179,7 @@ static uint32_t rank_of(const struct world *world, const struct log_group *g,
 /* RangeAssignor: partitions in a row, the first ones get the rest; who is too many gets none. */
 static void completes(struct world *world, uint32_t id, uint32_t group)
 {
-    struct log_group *g = group_at(world, log_of(world, id), group);
+    struct kafka_broker_group *g = group_at(world, kafka_broker_of(world, id), group);
     for (uint32_t i = g->members.count; i-- > 0;)
         if (member_at(world, g, i)->joined == 0)
             member_drop(world, g, i);
@@ -202,7 +203,7 @@ static void completes(struct world *world, uint32_t id, uint32_t group)
 
 static void looks(struct world *world, uint32_t id, uint32_t group)
 {
-    const struct log_group *g = group_at(world, log_of(world, id), group);
+    const struct kafka_broker_group *g = group_at(world, kafka_broker_of(world, id), group);
     uint32_t missing = 0;
     for (uint32_t i = 0; i < g->members.count; i++)
         missing += member_at(world, g, i)->joined == 0;
@@ -213,7 +214,7 @@ static void looks(struct world *world, uint32_t id, uint32_t group)
 /* All have to join again, at the latest when the slowest must have polled. */
 static void rebalances(struct world *world, uint32_t id, uint32_t group)
 {
-    struct log_group *g = group_at(world, log_of(world, id), group);
+    struct kafka_broker_group *g = group_at(world, kafka_broker_of(world, id), group);
     uint64_t most_ns = 0;
     for (uint32_t i = 0; i < g->members.count; i++)
         if (member_at(world, g, i)->poll_ns > most_ns)
@@ -227,7 +228,7 @@ static void rebalances(struct world *world, uint32_t id, uint32_t group)
 
 COLD static void member_gone(struct world *world, uint32_t id, uint32_t group, uint32_t i)
 {
-    struct log_group *g = group_at(world, log_of(world, id), group);
+    struct kafka_broker_group *g = group_at(world, kafka_broker_of(world, id), group);
     member_drop(world, g, i);
     if (g->state == GROUP_STABLE)
         rebalances(world, id, group);
@@ -239,9 +240,10 @@ COLD static void member_gone(struct world *world, uint32_t id, uint32_t group, u
 COLD static void join(struct world *world, uint32_t id, uint32_t channel,
                       const struct message *what)
 {
-    const struct log_channel *c = log_channel_at(world, log_of(world, id), channel);
+    const struct kafka_broker_channel *c =
+        kafka_broker_channel_at(world, kafka_broker_of(world, id), channel);
     uint32_t from = tcp_peer(world, c->socket, id), group = what->kafka.place;
-    struct log_group *g = group_need(world, id, group);
+    struct kafka_broker_group *g = group_need(world, id, group);
     struct group_member *m = g == NULL ? NULL : member_of(world, g, from, what->kafka.count);
     if (m == NULL && g != NULL)
         m = vector_push(&world->region, &g->members, sizeof *m);
@@ -262,7 +264,7 @@ COLD static void join(struct world *world, uint32_t id, uint32_t channel,
     looks(world, id, group);
 }
 
-static enum kafka_error heartbeat(const struct log_group *g, struct group_member *m,
+static enum kafka_error heartbeat(const struct kafka_broker_group *g, struct group_member *m,
                                   const struct message *what)
 {
     if (m == NULL || g->generation != what->kafka.epoch)
@@ -273,7 +275,7 @@ static enum kafka_error heartbeat(const struct log_group *g, struct group_member
 COLD static void positions_tell(struct world *world, uint32_t id, const struct message *what,
                                 struct message *answer)
 {
-    const struct log_group *g = group_need(world, id, what->kafka.place);
+    const struct kafka_broker_group *g = group_need(world, id, what->kafka.place);
     uint32_t count = what->kafka.count;
     struct kafka_position *rows =
         g == NULL || count == 0 ? NULL
@@ -291,7 +293,7 @@ COLD static void positions_tell(struct world *world, uint32_t id, const struct m
 }
 
 static void commit(struct world *world, uint32_t id, const struct message *what,
-                   const struct log_wait *wait)
+                   const struct kafka_broker_wait *wait)
 {
     uint32_t count = what->payload_bytes / (uint32_t)sizeof(struct kafka_position);
     uint32_t first = log_record_new(world, count);
@@ -311,15 +313,15 @@ static void commit(struct world *world, uint32_t id, const struct message *what,
 
 void group_asked(struct world *world, uint32_t id, uint32_t channel, const struct message *what)
 {
-    struct log *b = log_of(world, id);
-    const struct log_channel *c = log_channel_at(world, b, channel);
+    struct kafka_broker *b = kafka_broker_of(world, id);
+    const struct kafka_broker_channel *c = kafka_broker_channel_at(world, b, channel);
     uint32_t from = tcp_peer(world, c->socket, id), serial = c->serial;
     struct message answer = kafka_message((enum kafka_type)(what->type + 1));
-    const struct log_wait wait = {
+    const struct kafka_broker_wait wait = {
         .channel = channel, .serial = serial, .tag = what->kafka.tag, .type = KAFKA_COMMITTED};
     answer.kafka.place = what->kafka.place;
     answer.kafka.tag = what->kafka.tag;
-    struct log_group *g = NULL;
+    struct kafka_broker_group *g = NULL;
     if (b->replicas.count == 0 || replica_at(world, b, 0)->role != REPLICA_LEADS)
         answer.kafka.error = KAFKA_NOT_COORDINATOR;
     else
@@ -350,20 +352,21 @@ void group_asked(struct world *world, uint32_t id, uint32_t channel, const struc
             member_gone(world, id, what->kafka.place, i);
             break;
         }
-    log_answer(world, id, channel, serial, &answer);
+    kafka_broker_answer(world, id, channel, serial, &answer);
 }
 
 /* --- time ------------------------------------------------------------------------------------- */
 
 static void group_look(struct world *world, uint32_t id, uint32_t group)
 {
-    struct log_group *g = group_at(world, log_of(world, id), group);
+    struct kafka_broker_group *g = group_at(world, kafka_broker_of(world, id), group);
     for (uint32_t i = g->members.count; i-- > 0;) {
         const struct group_member *m = member_at(world, g, i);
         if (m->joined != 0 || m->heard_ns + m->session_ns > world->now_ns)
             continue;
         trace(world, id, TRACE_GROUP_OUT, m->component, 0);
-        log_say(world, id, "Member {0} has failed, removing it from the group", m->component);
+        kafka_broker_say(world, id, "Member {0} has failed, removing it from the group",
+                         m->component);
         member_gone(world, id, group, i);
         return;
     }
@@ -383,7 +386,7 @@ static void group_look(struct world *world, uint32_t id, uint32_t group)
 
 void group_tick(struct world *world, uint32_t id)
 {
-    const struct log *b = log_of(world, id);
+    const struct kafka_broker *b = kafka_broker_of(world, id);
     if (b->replicas.count == 0 || replica_at(world, b, 0)->role != REPLICA_LEADS)
         return;
     for (uint32_t i = 1; i <= b->groups.count; i++)

@@ -10,8 +10,8 @@
 
 #define ISR_RETRY_NS SECOND_NS
 
-static struct log_follower *follower_at(const struct world *world, const struct replica *r,
-                                        uint32_t node)
+static struct kafka_broker_follower *follower_at(const struct world *world, const struct replica *r,
+                                                 uint32_t node)
 {
     return node > r->followers.count ? NULL : vector_at(&world->region, &r->followers, node - 1);
 }
@@ -27,16 +27,16 @@ static bool has_at_least(uint32_t set, uint64_t count)
 /* min.insync.replicas are in sync, or as many as there are copies. */
 static bool enough(const struct world *world, uint32_t id, uint32_t place, const struct replica *r)
 {
-    if (has_at_least(r->isr, place == 0 ? 1 : parameter_get(world, id, LOG_MIN_INSYNC)))
+    if (has_at_least(r->isr, place == 0 ? 1 : parameter_get(world, id, KAFKA_BROKER_MIN_INSYNC)))
         return true;
-    uint32_t copies = log_place_at(world, log_of(world, id)->now, place)->replicas;
+    uint32_t copies = log_place_at(world, kafka_broker_of(world, id)->now, place)->replicas;
     return has_at_least(r->isr, (uint64_t)__builtin_popcount(copies));
 }
 
 /* --- answers that wait ------------------------------------------------------------------------ */
 
 static void wait_answer(struct world *world, uint32_t id, uint32_t place,
-                        const struct log_wait *wait, enum kafka_error error)
+                        const struct kafka_broker_wait *wait, enum kafka_error error)
 {
     struct message answer = kafka_message((enum kafka_type)wait->type);
     answer.kafka.place = place;
@@ -44,17 +44,17 @@ static void wait_answer(struct world *world, uint32_t id, uint32_t place,
     answer.kafka.epoch = wait->number;
     answer.kafka.offset = wait->end;
     answer.kafka.error = (uint32_t)error;
-    log_answer(world, id, wait->channel, wait->serial, &answer);
+    kafka_broker_answer(world, id, wait->channel, wait->serial, &answer);
 }
 
 /* All of them up to this offset. */
 static void waits_end(struct world *world, uint32_t id, uint32_t place, uint64_t end,
                       enum kafka_error error)
 {
-    struct replica *r = replica_at(world, log_of(world, id), place);
+    struct replica *r = replica_at(world, kafka_broker_of(world, id), place);
     while (r->waits_first < r->waits.count) {
-        const struct log_wait wait =
-            *(struct log_wait *)vector_at(&world->region, &r->waits, r->waits_first);
+        const struct kafka_broker_wait wait =
+            *(struct kafka_broker_wait *)vector_at(&world->region, &r->waits, r->waits_first);
         if (wait.end > end)
             return;
         r->waits_first++;
@@ -67,10 +67,11 @@ static void waits_end(struct world *world, uint32_t id, uint32_t place, uint64_t
     }
 }
 
-static void wait_put(struct world *world, uint32_t id, uint32_t place, const struct log_wait *wait)
+static void wait_put(struct world *world, uint32_t id, uint32_t place,
+                     const struct kafka_broker_wait *wait)
 {
-    struct replica *r = replica_at(world, log_of(world, id), place);
-    struct log_wait *row = vector_push(&world->region, &r->waits, sizeof *row);
+    struct replica *r = replica_at(world, kafka_broker_of(world, id), place);
+    struct kafka_broker_wait *row = vector_push(&world->region, &r->waits, sizeof *row);
     if (row == NULL)
         return;
     *row = *wait;
@@ -80,7 +81,7 @@ static void wait_put(struct world *world, uint32_t id, uint32_t place, const str
 
 void leader_high(struct world *world, uint32_t id, uint32_t place)
 {
-    struct log *b = log_of(world, id);
+    struct kafka_broker *b = kafka_broker_of(world, id);
     struct replica *r = replica_at(world, b, place);
     uint64_t high = replica_end(r);
     uint32_t others = (r->isr | r->asked) & ~(1u << (b->node - 1));
@@ -89,12 +90,13 @@ void leader_high(struct world *world, uint32_t id, uint32_t place)
         return;
     }
     for (; others != 0; others &= others - 1) {
-        const struct log_follower *f = follower_at(world, r, 1 + (uint32_t)__builtin_ctz(others));
+        const struct kafka_broker_follower *f =
+            follower_at(world, r, 1 + (uint32_t)__builtin_ctz(others));
         high = f == NULL ? 0 : f->end < high ? f->end : high;
     }
     if (high > r->high) {
         r->high = high;
-        log_news(world, b, place, LOG_FOR_CONSUMERS);
+        kafka_broker_news(world, b, place, KAFKA_BROKER_FOR_CONSUMERS);
     }
     if (r->waits.count != 0)
         waits_end(world, id, place, r->high, KAFKA_OK);
@@ -104,7 +106,7 @@ void leader_high(struct world *world, uint32_t id, uint32_t place)
 
 static void isr_ask(struct world *world, uint32_t id, uint32_t place, uint32_t set)
 {
-    struct log *b = log_of(world, id);
+    struct kafka_broker *b = kafka_broker_of(world, id);
     struct replica *r = replica_at(world, b, place);
     struct message ask = kafka_message(KAFKA_ALTER_PARTITION);
     uint32_t peer = peers_find(world, id, b->controller);
@@ -122,9 +124,9 @@ static void isr_ask(struct world *world, uint32_t id, uint32_t place, uint32_t s
 /* Who has all that is committed, and all of before this leader's time, is in sync again. */
 COLD static void isr_grow(struct world *world, uint32_t id, uint32_t place, uint32_t node)
 {
-    const struct log *b = log_of(world, id);
+    const struct kafka_broker *b = kafka_broker_of(world, id);
     struct replica *r = replica_at(world, b, place);
-    const struct log_follower *f = follower_at(world, r, node);
+    const struct kafka_broker_follower *f = follower_at(world, r, node);
     uint32_t bit = 1u << (node - 1);
     bool asks = r->asked != r->isr && r->asked_ns + ISR_RETRY_NS > world->now_ns;
     const struct epoch_start before = replica_epoch_end(world, r, r->epoch - 1);
@@ -136,12 +138,12 @@ COLD static void isr_grow(struct world *world, uint32_t id, uint32_t place, uint
 
 static void isr_shrink(struct world *world, uint32_t id, uint32_t place)
 {
-    const struct log *b = log_of(world, id);
+    const struct kafka_broker *b = kafka_broker_of(world, id);
     const struct replica *r = replica_at(world, b, place);
-    uint64_t most_ns = parameter_get(world, id, LOG_LAG_TIME_MAX);
+    uint64_t most_ns = parameter_get(world, id, KAFKA_BROKER_LAG_TIME_MAX);
     uint32_t set = r->isr;
     for (uint32_t node = 1; node <= r->followers.count; node++) {
-        const struct log_follower *f = follower_at(world, r, node);
+        const struct kafka_broker_follower *f = follower_at(world, r, node);
         if (node != b->node && f->end < replica_end(r) && f->caught_ns + most_ns < world->now_ns)
             set &= ~(1u << (node - 1));
     }
@@ -194,10 +196,10 @@ COLD static bool has_already(const struct world *world, const struct replica *r,
 /* False: the disk is full, and the process is gone. */
 static bool appends(struct world *world, uint32_t id, uint32_t socket, const struct message *what)
 {
-    uint32_t root = log_root(world, id), place = what->kafka.place;
+    uint32_t root = kafka_broker_root(world, id), place = what->kafka.place;
     for (uint32_t i = 0; i < what->kafka.count; i++) {
         uint32_t record = what->kafka.first + i;
-        struct replica *r = replica_at(world, log_of(world, id), place);
+        struct replica *r = replica_at(world, kafka_broker_of(world, id), place);
         uint32_t write = log_record(world, record)->write;
         if (write == 0 && !replica_append(world, id, place, record, r->epoch))
             return false;
@@ -207,10 +209,10 @@ static bool appends(struct world *world, uint32_t id, uint32_t socket, const str
                      ledger_times(world, write) != 0 && has_already(world, r, record);
         if (!replica_append(world, id, place, record, r->epoch))
             return false;
-        track_append(world, root, write, again);
+        message_tracking_append(world, root, write, again);
         trace(world, id, TRACE_LOG_APPENDED, write, replica_end(r) - 1);
-        if (track_take(world, socket, TRACK_TO_BROKER, write))
-            track_drop(world, write, LOST_SOCKET); /* the socket's copy */
+        if (message_tracking_take(world, socket, MESSAGE_TRACKING_TO_BROKER, write))
+            message_tracking_drop(world, write, LOST_SOCKET); /* the socket's copy */
     }
     return true;
 }
@@ -218,19 +220,19 @@ static bool appends(struct world *world, uint32_t id, uint32_t socket, const str
 static bool is_too_large(const struct world *world, uint32_t id, const struct message *what)
 {
     return what->bytes - kafka_message(KAFKA_PRODUCE).bytes >
-           parameter_get(world, id, LOG_MESSAGE_MAX);
+           parameter_get(world, id, KAFKA_BROKER_MESSAGE_MAX);
 }
 
 void leader_produce(struct world *world, uint32_t id, uint32_t channel, const struct message *what)
 {
-    struct log *b = log_of(world, id);
-    const struct log_channel *c = log_channel_at(world, b, channel);
+    struct kafka_broker *b = kafka_broker_of(world, id);
+    const struct kafka_broker_channel *c = kafka_broker_channel_at(world, b, channel);
     uint32_t place = what->kafka.place, acks = what->flags & ~KAFKA_RETRY;
-    const struct log_wait wait = {.channel = channel,
-                                  .serial = c->serial,
-                                  .tag = what->kafka.tag,
-                                  .number = what->kafka.epoch,
-                                  .type = KAFKA_PRODUCED};
+    const struct kafka_broker_wait wait = {.channel = channel,
+                                           .serial = c->serial,
+                                           .tag = what->kafka.tag,
+                                           .number = what->kafka.epoch,
+                                           .type = KAFKA_PRODUCED};
     const struct replica *r =
         place != 0 && place < b->replicas.count ? replica_at(world, b, place) : NULL;
     enum kafka_error error = r == NULL                  ? KAFKA_UNKNOWN_TOPIC
@@ -244,7 +246,8 @@ void leader_produce(struct world *world, uint32_t id, uint32_t channel, const st
     if (error == KAFKA_OK)
         error = sequence_check(world, r, what->kafka.first, &again);
     if (error != KAFKA_OK && acks == KAFKA_ACKS_NONE) {
-        log_channels_close(world, id, channel); /* it waits for no answer: so it hears of it */
+        kafka_broker_channels_close(world, id,
+                                    channel); /* it waits for no answer: so it hears of it */
         return;
     }
     if (error != KAFKA_OK) {
@@ -253,7 +256,7 @@ void leader_produce(struct world *world, uint32_t id, uint32_t channel, const st
     }
     if (!again && !appends(world, id, c->socket, what))
         return;
-    log_news(world, b, place, LOG_FOR_FOLLOWERS);
+    kafka_broker_news(world, b, place, KAFKA_BROKER_FOR_FOLLOWERS);
     if (acks == KAFKA_ACKS_LEADER)
         wait_answer(world, id, place, &wait, KAFKA_OK);
     if (acks == KAFKA_ACKS_ALL)
@@ -263,14 +266,14 @@ void leader_produce(struct world *world, uint32_t id, uint32_t channel, const st
 }
 
 bool leader_append(struct world *world, uint32_t id, uint32_t place, uint32_t first, uint32_t count,
-                   const struct log_wait *wait)
+                   const struct kafka_broker_wait *wait)
 {
     for (uint32_t i = 0; i < count; i++) {
-        const struct replica *r = replica_at(world, log_of(world, id), place);
+        const struct replica *r = replica_at(world, kafka_broker_of(world, id), place);
         if (!replica_append(world, id, place, first + i, r->epoch))
             return false;
     }
-    log_news(world, log_of(world, id), place, LOG_FOR_FOLLOWERS);
+    kafka_broker_news(world, kafka_broker_of(world, id), place, KAFKA_BROKER_FOR_FOLLOWERS);
     if (wait != NULL)
         wait_put(world, id, place, wait);
     else
@@ -282,13 +285,13 @@ bool leader_append(struct world *world, uint32_t id, uint32_t place, uint32_t fi
 
 void leader_begin(struct world *world, uint32_t id, uint32_t place)
 {
-    const struct log *b = log_of(world, id);
+    const struct kafka_broker *b = kafka_broker_of(world, id);
     struct replica *r = replica_at(world, b, place);
-    while (r->followers.count < LOG_NODES_MOST) {
-        struct log_follower *f = vector_push(&world->region, &r->followers, sizeof *f);
+    while (r->followers.count < KAFKA_BROKER_NODES_MOST) {
+        struct kafka_broker_follower *f = vector_push(&world->region, &r->followers, sizeof *f);
         if (f == NULL)
             return;
-        *f = (struct log_follower){.caught_ns = world->now_ns};
+        *f = (struct kafka_broker_follower){.caught_ns = world->now_ns};
     }
     r->isr = r->asked = log_place_at(world, b->now, place)->isr;
     replica_limit_epochs(world, r);
@@ -299,7 +302,7 @@ void leader_begin(struct world *world, uint32_t id, uint32_t place)
 
 void leader_end(struct world *world, uint32_t id, uint32_t place)
 {
-    struct replica *r = replica_at(world, log_of(world, id), place);
+    struct replica *r = replica_at(world, kafka_broker_of(world, id), place);
     waits_end(world, id, place, UINT64_MAX, place == 0 ? KAFKA_NOT_COORDINATOR : KAFKA_NOT_LEADER);
     if (place == 0)
         group_resign(world, id);
@@ -309,34 +312,36 @@ void leader_end(struct world *world, uint32_t id, uint32_t place)
 
 /* --- fetching --------------------------------------------------------------------------------- */
 
-void leader_follower_wake(const struct world *world, const struct log *b, struct log_channel *c,
-                          uint32_t place)
+void leader_follower_wake(const struct world *world, const struct kafka_broker *b,
+                          struct kafka_broker_channel *c, uint32_t place)
 {
-    places_add(&c->moving, place);
-    if (!places_has(&c->resting, place))
+    partition_set_add(&c->moving, place);
+    if (!partition_set_has(&c->resting, place))
         return;
-    struct log_follower *f = follower_at(world, replica_at(world, b, place), c->follower);
-    places_drop(&c->resting, place);
+    struct kafka_broker_follower *f = follower_at(world, replica_at(world, b, place), c->follower);
+    partition_set_drop(&c->resting, place);
     f->caught_ns = f->fetch_ns = c->fetch_ns;
 }
 
-void leader_follower_wake_all(const struct world *world, const struct log *b, struct log_channel *c)
+void leader_follower_wake_all(const struct world *world, const struct kafka_broker *b,
+                              struct kafka_broker_channel *c)
 {
-    PLACES_EACH (place, &c->resting)
-        leader_follower_wake(world, b, c, place);
+    PARTITION_SET_EACH(place, &c->resting)
+    leader_follower_wake(world, b, c, place);
 }
 
 /* A follower asks for what comes next: it has all before. */
-static void follower_says(struct world *world, uint32_t id, struct log_channel *c, uint32_t place)
+static void follower_says(struct world *world, uint32_t id, struct kafka_broker_channel *c,
+                          uint32_t place)
 {
-    const struct log *b = log_of(world, id);
-    const struct kafka_wish *wish = log_wish_at(world, c, place);
+    const struct kafka_broker *b = kafka_broker_of(world, id);
+    const struct kafka_wish *wish = kafka_broker_wish_at(world, c, place);
     struct replica *r = place < b->replicas.count ? replica_at(world, b, place) : NULL;
     if (wish->offset == KAFKA_NO_OFFSET || r == NULL || r->role != REPLICA_LEADS) {
-        places_drop(&c->moving, place);
+        partition_set_drop(&c->moving, place);
         return;
     }
-    struct log_follower *f = follower_at(world, r, c->follower);
+    struct kafka_broker_follower *f = follower_at(world, r, c->follower);
     const struct epoch_start same = replica_epoch_end(world, r, wish->epoch);
     if (f == NULL || same.epoch != wish->epoch || wish->offset > same.offset)
         return; /* its log went another way: it hears so */
@@ -351,8 +356,8 @@ static void follower_says(struct world *world, uint32_t id, struct log_channel *
     if ((r->isr & 1u << (c->follower - 1)) == 0) {
         isr_grow(world, id, place, c->follower);
     } else if (has_all) {
-        places_drop(&c->moving, place);
-        places_add(&c->resting, place);
+        partition_set_drop(&c->moving, place);
+        partition_set_add(&c->resting, place);
     }
     if (more && r->high < replica_end(r))
         leader_high(world, id, place);
@@ -360,14 +365,15 @@ static void follower_says(struct world *world, uint32_t id, struct log_channel *
 
 void leader_follower_says(struct world *world, uint32_t id, uint32_t channel)
 {
-    struct log *b = log_of(world, id);
-    struct log_channel *c = log_channel_at(world, b, channel);
+    struct kafka_broker *b = kafka_broker_of(world, id);
+    struct kafka_broker_channel *c = kafka_broker_channel_at(world, b, channel);
     uint32_t before = b->fetches_on[c->follower - 1];
     if (before != channel && before != 0 && before <= b->channels.count)
-        leader_follower_wake_all(world, b, log_channel_at(world, b, before));
+        leader_follower_wake_all(world, b, kafka_broker_channel_at(world, b, before));
     b->fetches_on[c->follower - 1] = channel;
     c->fetch_ns = world->now_ns;
-    PLACES_EACH (place, &c->moving) {
+    PARTITION_SET_EACH(place, &c->moving)
+    {
         follower_says(world, id, c, place);
         if (channel > b->channels.count)
             return; /* its process is gone */
@@ -376,8 +382,8 @@ void leader_follower_says(struct world *world, uint32_t id, uint32_t channel)
 
 void leader_tick(struct world *world, uint32_t id)
 {
-    struct log *b = log_of(world, id);
-    uint64_t each_ns = parameter_get(world, id, LOG_LAG_TIME_MAX) / 2;
+    struct kafka_broker *b = kafka_broker_of(world, id);
+    uint64_t each_ns = parameter_get(world, id, KAFKA_BROKER_LAG_TIME_MAX) / 2;
     if (b->isr_ns + each_ns > world->now_ns)
         return;
     b->isr_ns = world->now_ns;

@@ -6,7 +6,8 @@
 
 uint32_t partitions_count(const struct world *world, uint32_t log)
 {
-    uint32_t version = log_newest(world, log), places = log_version(world, version)->places;
+    uint32_t version = kafka_broker_newest(world, log),
+             places = log_version(world, version)->places;
     while (places > 1 && log_place_at(world, version, places - 1)->replicas == 0)
         places--;
     return places == 0 ? 0 : places - 1;
@@ -14,25 +15,25 @@ uint32_t partitions_count(const struct world *world, uint32_t log)
 
 uint32_t partition_brokers(const struct world *world, uint32_t log)
 {
-    return log_version(world, log_newest(world, log))->nodes;
+    return log_version(world, kafka_broker_newest(world, log))->nodes;
 }
 
 uint32_t partition_broker(const struct world *world, uint32_t log, uint32_t i)
 {
-    uint32_t version = log_newest(world, log);
+    uint32_t version = kafka_broker_newest(world, log);
     return i < log_version(world, version)->nodes ? log_node_at(world, version, i + 1)->component
                                                   : 0;
 }
 
 static uint64_t end_of(const struct world *world, uint32_t log, uint32_t place)
 {
-    uint32_t leader = log_best_of(world, log, place);
-    return leader == 0 ? 0 : replica_end(replica_at(world, log_of(world, leader), place));
+    uint32_t leader = kafka_broker_best_of(world, log, place);
+    return leader == 0 ? 0 : replica_end(replica_at(world, kafka_broker_of(world, leader), place));
 }
 
 struct partition_seat partition_seat(const struct world *world, uint32_t log, uint32_t partition)
 {
-    const struct log_place *p = log_place_at(world, log_newest(world, log), partition + 1);
+    const struct log_place *p = log_place_at(world, kafka_broker_newest(world, log), partition + 1);
     return (struct partition_seat){
         .leader = p->leader == 0 ? 0 : partition_broker(world, log, p->leader - 1),
         .first = partition_broker(world, log, p->first - 1),
@@ -44,17 +45,18 @@ struct partition_seat partition_seat(const struct world *world, uint32_t log, ui
 bool partitions_have_majority(const struct world *world, uint32_t log)
 {
     uint32_t well = 0;
-    for (uint32_t i = 0; (i = log_next(world, log, i)) != 0;)
+    for (uint32_t i = 0; (i = kafka_broker_next(world, log, i)) != 0;)
         well += component_at(world, i)->up != 0 && component_at(world, i)->paused == 0;
-    return well >= log_majority(world, log);
+    return well >= kafka_broker_majority(world, log);
 }
 
 /* --- groups ----------------------------------------------------------------------------------- */
 
-static const struct log_group *group_of(const struct world *world, uint32_t log, uint32_t group)
+static const struct kafka_broker_group *group_of(const struct world *world, uint32_t log,
+                                                 uint32_t group)
 {
-    uint32_t coordinator = log_leader_of(world, log, 0);
-    const struct log *c = coordinator == 0 ? NULL : log_of(world, coordinator);
+    uint32_t coordinator = kafka_broker_leader_of(world, log, 0);
+    const struct kafka_broker *c = coordinator == 0 ? NULL : kafka_broker_of(world, coordinator);
     return c == NULL || group == 0 || group > c->groups.count
                ? NULL
                : vector_at(&world->region, &c->groups, group - 1);
@@ -63,7 +65,7 @@ static const struct log_group *group_of(const struct world *world, uint32_t log,
 uint32_t partition_group_next(const struct world *world, uint32_t log, uint32_t group)
 {
     while (++group <= log_groups(world)) {
-        const struct log_group *g = group_of(world, log, group);
+        const struct kafka_broker_group *g = group_of(world, log, group);
         if (g != NULL && (g->members.count != 0 || g->positions.count != 0))
             return group;
     }
@@ -80,7 +82,7 @@ static uint64_t record_time(const struct world *world, uint32_t log, uint32_t pl
                             uint64_t offset)
 {
     const struct replica *r =
-        replica_at(world, log_of(world, log_best_of(world, log, place)), place);
+        replica_at(world, kafka_broker_of(world, kafka_broker_best_of(world, log, place)), place);
     offset = offset > r->start ? offset : r->start;
     return offset < replica_end(r) ? log_record(world, replica_record(world, r, offset))->time_ns
                                    : world->now_ns;
@@ -89,7 +91,7 @@ static uint64_t record_time(const struct world *world, uint32_t log, uint32_t pl
 struct partition_reader partition_reader(const struct world *world, uint32_t log, uint32_t group,
                                          uint32_t partition)
 {
-    const struct log_group *g = group_of(world, log, group);
+    const struct kafka_broker_group *g = group_of(world, log, group);
     struct partition_reader reader = {0};
     uint32_t place = partition + 1;
     if (g == NULL)
@@ -148,7 +150,7 @@ static void append_clusters(struct text_table *table, const void *user)
 {
     const struct world *world = user;
     for (uint32_t log = 0; (log = component_next(world, log, KIND_KAFKA)) != 0;) {
-        if (log_next(world, log, 0) != log)
+        if (kafka_broker_next(world, log, 0) != log)
             continue; /* Only the first broker of a cluster lists its partitions. */
         text_table_heading(table,
                            tr(table->language, "partition\tleader\tin sync\tend\tgroups, lag",

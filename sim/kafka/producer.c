@@ -139,7 +139,7 @@ static void batch_serialize(struct world *world, const struct producer *p, struc
                                 .post = record->post,
                                 .count = (uint32_t)((world->now_ns - record->since_ns) / MS_NS)};
         if (record->post != 0)
-            post_keep(world, record->post);
+            bus_message_keep(world, record->post);
         batch->bytes += bytes;
         row = record->next;
     }
@@ -203,8 +203,8 @@ static void batch_written(const struct sender *s, uint32_t row, uint32_t broker)
     uint32_t socket = view_socket_to(world, &s->producer->view, broker);
     for (uint32_t i = 0; i < batch->count; i++) {
         uint32_t write = log_record(world, batch->first + i)->write;
-        track_publish(world, log_root(world, broker), write);
-        track_put(world, socket, TRACK_TO_BROKER, write);
+        message_tracking_publish(world, kafka_broker_root(world, broker), write);
+        message_tracking_put(world, socket, MESSAGE_TRACKING_TO_BROKER, write);
     }
     batch_end(s, row, (struct producer_result){.broker = broker});
 }

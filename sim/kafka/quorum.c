@@ -17,22 +17,22 @@
 
 static void sync_last(struct world *world, uint32_t id)
 {
-    struct log *b = log_of(world, id);
+    struct kafka_broker *b = kafka_broker_of(world, id);
     const struct log_version *v = log_version(world, b->last);
     uint64_t written = 0;
     if (b->syncing != 0 || b->synced == b->last || b->file == 0)
         return;
     if (file_append(world, b->file, 100 + 40ull * v->places, &written) != FILE_OK) {
-        log_halt(world, id);
+        kafka_broker_halt(world, id);
         return;
     }
     b->syncing = 1;
-    file_fsync(world, id, b->file, LOG_EVENT_META, b->last);
+    file_fsync(world, id, b->file, KAFKA_BROKER_EVENT_META, b->last);
 }
 
 static void append_all(struct world *world, uint32_t id)
 {
-    struct log *b = log_of(world, id);
+    struct kafka_broker *b = kafka_broker_of(world, id);
     struct message append = kafka_message(KAFKA_APPEND);
     append.kafka.epoch = b->term;
     append.kafka.first = b->last;
@@ -46,20 +46,20 @@ static void append_all(struct world *world, uint32_t id)
 /* --- leading ---------------------------------------------------------------------------------- */
 
 /* Nodes that have this version, or a newer one, on their disks. */
-static uint32_t holders(const struct world *world, const struct log *b, uint32_t version)
+static uint32_t holders(const struct world *world, const struct kafka_broker *b, uint32_t version)
 {
     uint32_t count = !log_version_newer(world, version, b->synced);
     for (uint32_t i = 1; i <= b->peers.count; i++)
-        count += !log_version_newer(world, version, log_peer_at(world, b, i)->appended);
+        count += !log_version_newer(world, version, kafka_broker_peer_at(world, b, i)->appended);
     return count;
 }
 
 static void commit(struct world *world, uint32_t id)
 {
-    struct log *b = log_of(world, id);
-    uint32_t best = b->now, majority = log_majority(world, id);
+    struct kafka_broker *b = kafka_broker_of(world, id);
+    uint32_t best = b->now, majority = kafka_broker_majority(world, id);
     for (uint32_t i = 0; i <= b->peers.count; i++) {
-        uint32_t version = i == 0 ? b->synced : log_peer_at(world, b, i)->appended;
+        uint32_t version = i == 0 ? b->synced : kafka_broker_peer_at(world, b, i)->appended;
         if (version != 0 && log_version(world, version)->term == b->term &&
             log_version_newer(world, version, best) && holders(world, b, version) >= majority)
             best = version;
@@ -72,19 +72,19 @@ static void commit(struct world *world, uint32_t id)
 
 void quorum_propose(struct world *world, uint32_t id, uint32_t version)
 {
-    log_of(world, id)->last = version;
+    kafka_broker_of(world, id)->last = version;
     sync_last(world, id);
     append_all(world, id);
 }
 
 static void leads(struct world *world, uint32_t id)
 {
-    struct log *b = log_of(world, id);
+    struct kafka_broker *b = kafka_broker_of(world, id);
     const struct log_version last = *log_version(world, b->last);
     b->role = QUORUM_LEADER;
     b->controller = id;
     for (uint32_t i = 1; i <= b->peers.count; i++) {
-        struct log_peer *peer = log_peer_at(world, b, i);
+        struct kafka_broker_peer *peer = kafka_broker_peer_at(world, b, i);
         peer->appended = 0;
         peer->heard_ns = world->now_ns;
     }
@@ -98,7 +98,7 @@ static void leads(struct world *world, uint32_t id)
 /* A newer term was heard of, or most are silent. */
 static void steps_down(struct world *world, uint32_t id, uint32_t term)
 {
-    struct log *b = log_of(world, id);
+    struct kafka_broker *b = kafka_broker_of(world, id);
     if (term > b->term) {
         b->term = term;
         b->voted = 0;
@@ -112,34 +112,34 @@ static void steps_down(struct world *world, uint32_t id, uint32_t term)
 
 /* --- elections -------------------------------------------------------------------------------- */
 
-static uint32_t reached(const struct world *world, const struct log *b)
+static uint32_t reached(const struct world *world, const struct kafka_broker *b)
 {
     uint32_t count = 1;
     for (uint32_t i = 1; i <= b->peers.count; i++)
-        count += log_peer_at(world, b, i)->up != 0;
+        count += kafka_broker_peer_at(world, b, i)->up != 0;
     return count;
 }
 
 static void runs(struct world *world, uint32_t id)
 {
-    struct log *b = log_of(world, id);
+    struct kafka_broker *b = kafka_broker_of(world, id);
     struct message vote = kafka_message(KAFKA_VOTE);
     b->controller = 0;
     b->election_ns =
         world->now_ns + ELECTION_TIMEOUT_NS + stream_below(&b->draws, ELECTION_TIMEOUT_NS);
-    if (reached(world, b) < log_majority(world, id))
+    if (reached(world, b) < kafka_broker_majority(world, id))
         return; /* it could not win, and would only disturb */
     b->role = QUORUM_CANDIDATE;
     b->term++;
     b->voted = id;
-    if (log_majority(world, id) == 1) {
+    if (kafka_broker_majority(world, id) == 1) {
         leads(world, id);
         return;
     }
     vote.kafka.epoch = b->term;
     vote.kafka.first = b->last;
     for (uint32_t i = 1; i <= b->peers.count; i++) {
-        log_peer_at(world, b, i)->voted = 0;
+        kafka_broker_peer_at(world, b, i)->voted = 0;
         peers_say(world, id, i, &vote);
     }
 }
@@ -147,8 +147,8 @@ static void runs(struct world *world, uint32_t id)
 static void vote_asked(struct world *world, uint32_t id, uint32_t channel,
                        const struct message *what)
 {
-    struct log *b = log_of(world, id);
-    const struct log_channel *c = log_channel_at(world, b, channel);
+    struct kafka_broker *b = kafka_broker_of(world, id);
+    const struct kafka_broker_channel *c = kafka_broker_channel_at(world, b, channel);
     uint32_t from = tcp_peer(world, c->socket, id);
     struct message answer = kafka_message(KAFKA_VOTED);
     bool leader_lives = b->role == QUORUM_LEADER ||
@@ -163,25 +163,25 @@ static void vote_asked(struct world *world, uint32_t id, uint32_t channel,
     }
     answer.kafka.epoch = b->term;
     answer.kafka.first = grants;
-    log_answer(world, id, channel, c->serial, &answer);
+    kafka_broker_answer(world, id, channel, c->serial, &answer);
 }
 
 /* --- following -------------------------------------------------------------------------------- */
 
 static void appended_say(struct world *world, uint32_t id)
 {
-    struct log *b = log_of(world, id);
+    struct kafka_broker *b = kafka_broker_of(world, id);
     struct message answer = kafka_message(KAFKA_APPENDED);
     answer.kafka.epoch = b->term;
     answer.kafka.first = b->synced;
-    log_answer(world, id, b->asker, b->asker_serial, &answer);
+    kafka_broker_answer(world, id, b->asker, b->asker_serial, &answer);
 }
 
 static void append_asked(struct world *world, uint32_t id, uint32_t channel,
                          const struct message *what)
 {
-    struct log *b = log_of(world, id);
-    const struct log_channel *c = log_channel_at(world, b, channel);
+    struct kafka_broker *b = kafka_broker_of(world, id);
+    const struct kafka_broker_channel *c = kafka_broker_channel_at(world, b, channel);
     b->asker = channel;
     b->asker_serial = c->serial;
     if (what->kafka.epoch >= b->term) {
@@ -207,8 +207,8 @@ void quorum_asked(struct world *world, uint32_t id, uint32_t channel, const stru
 
 void quorum_heard(struct world *world, uint32_t id, uint32_t from, const struct message *what)
 {
-    struct log *b = log_of(world, id);
-    struct log_peer *peer = log_peer_at(world, b, from);
+    struct kafka_broker *b = kafka_broker_of(world, id);
+    struct kafka_broker_peer *peer = kafka_broker_peer_at(world, b, from);
     if (what->kafka.epoch > b->term) {
         steps_down(world, id, what->kafka.epoch);
         return;
@@ -225,17 +225,17 @@ void quorum_heard(struct world *world, uint32_t id, uint32_t from, const struct 
     peer->voted = what->kafka.first;
     uint32_t votes = 1;
     for (uint32_t i = 1; i <= b->peers.count; i++)
-        votes += log_peer_at(world, b, i)->voted;
-    if (b->role == QUORUM_CANDIDATE && votes >= log_majority(world, id))
+        votes += kafka_broker_peer_at(world, b, i)->voted;
+    if (b->role == QUORUM_CANDIDATE && votes >= kafka_broker_majority(world, id))
         leads(world, id);
 }
 
 void quorum_synced(struct world *world, uint32_t id, const struct payload *payload)
 {
-    struct log *b = log_of(world, id);
+    struct kafka_broker *b = kafka_broker_of(world, id);
     b->syncing = 0;
     if (payload->u64[2] != FILE_OK) {
-        log_halt(world, id);
+        kafka_broker_halt(world, id);
         return;
     }
     b->synced = (uint32_t)payload->u64[3];
@@ -250,12 +250,12 @@ void quorum_synced(struct world *world, uint32_t id, const struct payload *paylo
 
 void quorum_tick(struct world *world, uint32_t id)
 {
-    struct log *b = log_of(world, id);
+    struct kafka_broker *b = kafka_broker_of(world, id);
     if (b->role == QUORUM_LEADER) {
         uint32_t heard = 1;
         for (uint32_t i = 1; i <= b->peers.count; i++)
-            heard += log_peer_at(world, b, i)->heard_ns + RESIGN_NS > world->now_ns;
-        if (heard < log_majority(world, id))
+            heard += kafka_broker_peer_at(world, b, i)->heard_ns + RESIGN_NS > world->now_ns;
+        if (heard < kafka_broker_majority(world, id))
             steps_down(world, id, b->term);
         else if (b->append_ns + APPEND_NS <= world->now_ns)
             append_all(world, id);
@@ -270,7 +270,7 @@ void quorum_tick(struct world *world, uint32_t id)
 
 void quorum_start(struct world *world, uint32_t id)
 {
-    struct log *b = log_of(world, id);
+    struct kafka_broker *b = kafka_broker_of(world, id);
     const struct component *component = component_at(world, id);
     char words[48];
     text_printf(&TEXT(words), "%s/__cluster_metadata-0/0.log", component->name);
@@ -283,13 +283,13 @@ void quorum_start(struct world *world, uint32_t id)
     }
     b->now = 0;
     steps_down(world, id, b->term);
-    if (log_majority(world, id) == 1) /* nobody else could lead */
+    if (kafka_broker_majority(world, id) == 1) /* nobody else could lead */
         b->election_ns = world->now_ns;
 }
 
 void quorum_gone(struct world *world, uint32_t id, bool power)
 {
-    struct log *b = log_of(world, id);
+    struct kafka_broker *b = kafka_broker_of(world, id);
     if (power)
         b->last = b->synced;
     b->role = QUORUM_FOLLOWER;

@@ -12,10 +12,10 @@
 #define SEGMENT_BYTES (1ull << 30)            /* log.segment.bytes */
 #define ROLL_NS       (7 * 86400 * SECOND_NS) /* log.roll.hours */
 
-static struct log_segment *segment_at(const struct world *world, const struct replica *r,
-                                      uint32_t i)
+static struct kafka_broker_segment *segment_at(const struct world *world, const struct replica *r,
+                                               uint32_t i)
 {
-    return vector_at_sized(&world->region, &r->segments, i, sizeof(struct log_segment));
+    return vector_at_sized(&world->region, &r->segments, i, sizeof(struct kafka_broker_segment));
 }
 
 static void vector_pop(const struct world *world, struct vector *vector)
@@ -81,8 +81,8 @@ static struct sequence *sequence_of(struct world *world, struct replica *r, uint
 
 COLD static bool segment_new(struct world *world, uint32_t id, uint32_t place)
 {
-    struct replica *r = replica_at(world, log_of(world, id), place);
-    struct log_segment *s = vector_push(&world->region, &r->segments, sizeof *s);
+    struct replica *r = replica_at(world, kafka_broker_of(world, id), place);
+    struct kafka_broker_segment *s = vector_push(&world->region, &r->segments, sizeof *s);
     char words[48];
     struct text name = TEXT(words);
     if (s == NULL)
@@ -96,35 +96,35 @@ COLD static bool segment_new(struct world *world, uint32_t id, uint32_t place)
     text_add_u64(&name, ++r->number);
     text_add(&name, ".log");
     bool may_exist =
-        log_of(world, id)->inherits != 0 || name.used >= sizeof((struct file *)0)->name;
-    *s = (struct log_segment){.base = replica_end(r),
-                              .file = (may_exist ? file_create : file_add)(world, id, words)};
+        kafka_broker_of(world, id)->inherits != 0 || name.used >= sizeof((struct file *)0)->name;
+    *s = (struct kafka_broker_segment){
+        .base = replica_end(r), .file = (may_exist ? file_create : file_add)(world, id, words)};
     return s->file != 0;
 }
 
 bool replica_append(struct world *world, uint32_t id, uint32_t place, uint32_t record,
                     uint32_t epoch)
 {
-    struct replica *r = replica_at(world, log_of(world, id), place);
+    struct replica *r = replica_at(world, kafka_broker_of(world, id), place);
     const struct log_record *what = log_record(world, record);
-    const struct log_segment *last =
+    const struct kafka_broker_segment *last =
         r->segments.count == 0 ? NULL : segment_at(world, r, r->segments.count - 1);
     uint64_t written = 0;
     bool full = last == NULL || last->bytes + what->bytes > SEGMENT_BYTES ||
                 (last->bytes != 0 && last->first_ns + ROLL_NS <= what->time_ns);
     if (full && !segment_new(world, id, place))
         return false;
-    struct log_segment *s = segment_at(world, r, r->segments.count - 1);
+    struct kafka_broker_segment *s = segment_at(world, r, r->segments.count - 1);
     if (file_append(world, s->file, what->bytes, &written) != FILE_OK) {
         file_truncate(world, s->file, s->bytes);
-        log_halt(world, id);
+        kafka_broker_halt(world, id);
         return false;
     }
     uint32_t *slot = vector_push(&world->region, &r->records, sizeof *slot);
     if (slot == NULL)
         return false;
     *slot = record;
-    log_of(world, id)->appended += place != 0;
+    kafka_broker_of(world, id)->appended += place != 0;
     s->first_ns = s->bytes == 0 ? what->time_ns : s->first_ns;
     s->last_ns = s->last_ns < what->time_ns ? what->time_ns : s->last_ns;
     s->bytes += what->bytes;
@@ -151,18 +151,18 @@ static void record_drop(struct world *world, const struct replica *r, uint32_t r
     uint32_t away;
     if (write == 0)
         return;
-    track_replica(world, write, -1, r->role == REPLICA_LEADS ? 0 : -1, cause);
-    for (uint32_t group = 1; group <= log_groups(world) && track_copies(world, write, &away) == 0;
-         group++)
+    message_tracking_replica(world, write, -1, r->role == REPLICA_LEADS ? 0 : -1, cause);
+    for (uint32_t group = 1;
+         group <= log_groups(world) && message_tracking_copies(world, write, &away) == 0; group++)
         skipped_set(world, group, write, false); /* It counts as lost from now on. */
 }
 
 void replica_cut(struct world *world, uint32_t id, uint32_t place, uint64_t end,
                  enum ledger_cause cause)
 {
-    struct replica *r = replica_at(world, log_of(world, id), place);
+    struct replica *r = replica_at(world, kafka_broker_of(world, id), place);
     uint64_t before = replica_end(r);
-    log_upset(world, log_of(world, id), place);
+    kafka_broker_upset(world, kafka_broker_of(world, id), place);
     while (replica_end(r) > end && r->records.count != 0) {
         uint32_t record = replica_record(world, r, replica_end(r) - 1);
         const struct log_record *what = log_record(world, record);
@@ -183,7 +183,7 @@ void replica_cut(struct world *world, uint32_t id, uint32_t place, uint64_t end,
     while (r->epochs.count != 0 &&
            epoch_at(world, r, r->epochs.count - 1)->offset >= replica_end(r))
         vector_pop(world, &r->epochs);
-    const struct log_segment *last = segment_at(world, r, r->segments.count - 1);
+    const struct kafka_broker_segment *last = segment_at(world, r, r->segments.count - 1);
     file_truncate(world, last->file, last->bytes);
     r->high = r->high < replica_end(r) ? r->high : replica_end(r);
     if (place == 0)
@@ -216,9 +216,9 @@ static void cut_front(struct world *world, struct replica *r, uint64_t start,
 
 void replica_remove(struct world *world, uint32_t id, uint32_t place, enum ledger_cause cause)
 {
-    struct replica *r = replica_at(world, log_of(world, id), place);
+    struct replica *r = replica_at(world, kafka_broker_of(world, id), place);
     bool files = cause != LOST_DISK;
-    log_upset(world, log_of(world, id), place);
+    kafka_broker_upset(world, kafka_broker_of(world, id), place);
     for (uint32_t i = 0; i < r->records.count; i++)
         record_drop(world, r, replica_record(world, r, r->start + i), cause);
     for (uint32_t i = 0; files && i < r->segments.count; i++)
@@ -239,7 +239,7 @@ void replica_remove(struct world *world, uint32_t id, uint32_t place, enum ledge
 static uint64_t durable_end(const struct world *world, const struct replica *r)
 {
     for (uint32_t i = 0; i < r->segments.count; i++) {
-        const struct log_segment *s = segment_at(world, r, i);
+        const struct kafka_broker_segment *s = segment_at(world, r, i);
         uint64_t durable = file_at(world, s->file)->durable, bytes = s->bytes;
         if (durable >= bytes)
             continue;
@@ -259,7 +259,7 @@ uint64_t replica_at_risk(const struct world *world, const struct replica *r)
 
 void replica_power(struct world *world, uint32_t id)
 {
-    const struct log *b = log_of(world, id);
+    const struct kafka_broker *b = kafka_broker_of(world, id);
     uint64_t lost = 0;
     for (uint32_t place = 0; place < b->replicas.count; place++) {
         const struct replica *r = replica_at(world, b, place);
@@ -273,8 +273,8 @@ void replica_power(struct world *world, uint32_t id)
 
 void replica_disks(struct world *world, uint32_t id)
 {
-    for (uint32_t i = 0; (i = log_next(world, id, i)) != 0;) {
-        struct log *b = log_of(world, i);
+    for (uint32_t i = 0; (i = kafka_broker_next(world, id, i)) != 0;) {
+        struct kafka_broker *b = kafka_broker_of(world, i);
         if (file_gone_ns(world, i) <= b->opened_ns)
             continue;
         b->opened_ns = world->now_ns;
@@ -286,7 +286,7 @@ void replica_disks(struct world *world, uint32_t id)
 COLD void replica_list_destroyed(const struct world *world, uint32_t id,
                                  struct destroyed_copies *copies)
 {
-    const struct log *broker = log_of(world, id);
+    const struct kafka_broker *broker = kafka_broker_of(world, id);
     if (file_gone_ns(world, id) <= broker->opened_ns)
         return;
     for (uint32_t place = 0; place < broker->replicas.count; place++) {
@@ -299,8 +299,8 @@ COLD void replica_list_destroyed(const struct world *world, uint32_t id,
 
 void replica_clean(struct world *world, uint32_t id)
 {
-    const struct log *b = log_of(world, id);
-    uint64_t retention_ns = parameter_get(world, id, LOG_RETENTION), deleted = 0;
+    const struct kafka_broker *b = kafka_broker_of(world, id);
+    uint64_t retention_ns = parameter_get(world, id, KAFKA_BROKER_RETENTION), deleted = 0;
     for (uint32_t place = 1; place < b->replicas.count; place++) {
         struct replica *r = replica_at(world, b, place);
         uint32_t old = 0;
@@ -318,14 +318,14 @@ void replica_clean(struct world *world, uint32_t id)
             continue;
         struct vector kept = {0};
         for (uint32_t i = old; i < r->segments.count; i++) {
-            struct log_segment *s = vector_push(&world->region, &kept, sizeof *s);
+            struct kafka_broker_segment *s = vector_push(&world->region, &kept, sizeof *s);
             if (s != NULL)
                 *s = *segment_at(world, r, i);
         }
         deleted += r->role == REPLICA_LEADS ? start - r->start : 0;
         vector_clear(&world->region, &r->segments);
         r->segments = kept;
-        log_upset(world, log_of(world, id), place);
+        kafka_broker_upset(world, kafka_broker_of(world, id), place);
         cut_front(world, r, start, LOST_TTL);
     }
     if (deleted != 0)
@@ -337,13 +337,13 @@ void replica_answers(struct world *world, const struct replica *r, bool answers)
     for (uint32_t i = 0; i < r->records.count; i++) {
         uint32_t write = log_record(world, replica_record(world, r, r->start + i))->write;
         if (write != 0)
-            track_replica(world, write, 0, answers ? -1 : 1, LOST_CAUSES);
+            message_tracking_replica(world, write, 0, answers ? -1 : 1, LOST_CAUSES);
     }
 }
 
 uint32_t replica_sync_all(struct world *world, uint32_t id)
 {
-    const struct log *b = log_of(world, id);
+    const struct kafka_broker *b = kafka_broker_of(world, id);
     uint32_t files = 0;
     for (uint32_t place = 0; place < b->replicas.count; place++) {
         const struct replica *r = replica_at(world, b, place);
@@ -351,7 +351,7 @@ uint32_t replica_sync_all(struct world *world, uint32_t id)
             uint32_t file = segment_at(world, r, i)->file;
             if (file_at(world, file)->durable == file_at(world, file)->length)
                 continue;
-            file_fsync(world, id, file, LOG_EVENT_CLOSED, component_at(world, id)->life);
+            file_fsync(world, id, file, KAFKA_BROKER_EVENT_CLOSED, component_at(world, id)->life);
             files++;
         }
     }

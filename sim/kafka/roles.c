@@ -4,9 +4,10 @@
 static void role_put(struct world *world, uint32_t id, uint32_t place, enum replica_role role,
                      uint32_t leader, uint32_t epoch)
 {
-    struct replica *r = replica_at(world, log_of(world, id), place);
+    struct replica *r = replica_at(world, kafka_broker_of(world, id), place);
     bool same = r->role == role && r->epoch == epoch && r->leader == leader;
-    log_upset(world, log_of(world, id), place); /* its in-sync set may change, too */
+    kafka_broker_upset(world, kafka_broker_of(world, id),
+                       place); /* its in-sync set may change, too */
     if (same)
         return;
     if (r->role == REPLICA_LEADS)
@@ -27,20 +28,20 @@ static void sets_tell(struct world *world, uint32_t id, uint32_t version, const 
         uint32_t component = log_node_at(world, version, i)->component;
         if (out[i - 1] != 0) {
             trace(world, id, TRACE_LOG_OUT_OF_SYNC, component, out[i - 1]);
-            log_say(world, id, "Shrinking ISR: without {0}", component);
+            kafka_broker_say(world, id, "Shrinking ISR: without {0}", component);
         }
         if (in[i - 1] != 0) {
             trace(world, id, TRACE_LOG_IN_SYNC, component, in[i - 1]);
-            log_say(world, id, "Expanding ISR: with {0}", component);
+            kafka_broker_say(world, id, "Expanding ISR: with {0}", component);
         }
     }
 }
 
 void roles_take(struct world *world, uint32_t id, uint32_t version)
 {
-    struct log *b = log_of(world, id);
+    struct kafka_broker *b = kafka_broker_of(world, id);
     const struct log_version v = *log_version(world, version);
-    uint32_t out[LOG_NODES_MOST] = {0}, in[LOG_NODES_MOST] = {0};
+    uint32_t out[KAFKA_BROKER_NODES_MOST] = {0}, in[KAFKA_BROKER_NODES_MOST] = {0};
     uint32_t leads = 0, fresh = 0;
     b->now = version;
     b->node = log_node_of(world, version, id);
@@ -83,12 +84,12 @@ void roles_take(struct world *world, uint32_t id, uint32_t version)
     sets_tell(world, id, version, out, in);
     for (uint32_t i = 1; i <= b->peers.count; i++)
         follower_fetch(world, id, i);
-    b->news = LOG_NEWS_MANY;
+    b->news = KAFKA_BROKER_NEWS_MANY;
 }
 
 void roles_drop(struct world *world, uint32_t id)
 {
-    const struct log *b = log_of(world, id);
+    const struct kafka_broker *b = kafka_broker_of(world, id);
     for (uint32_t place = 0; place < b->replicas.count; place++)
         role_put(world, id, place, REPLICA_NONE, 0, 0);
 }

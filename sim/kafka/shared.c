@@ -6,22 +6,22 @@ struct group_name {
     struct skipped_writes skipped;
 };
 
-struct log_root {
+struct kafka_broker_root {
     struct vector records, versions, groups;
     uint32_t producers;
     uint32_t unused;
 };
 
-static struct log_root *root_of(const struct world *world)
+static struct kafka_broker_root *root_of(const struct world *world)
 {
     return arena_at(&world->region, world->logs.at);
 }
 
-static struct log_root *root_need(struct world *world)
+static struct kafka_broker_root *root_need(struct world *world)
 {
     return world->logs.count != 0
                ? root_of(world)
-               : vector_push(&world->region, &world->logs, sizeof(struct log_root));
+               : vector_push(&world->region, &world->logs, sizeof(struct kafka_broker_root));
 }
 
 /* --- records ---------------------------------------------------------------------------------- */
@@ -33,7 +33,7 @@ struct log_record *log_record(const struct world *world, uint32_t record)
 
 uint32_t log_record_new(struct world *world, uint32_t count)
 {
-    struct log_root *root = root_need(world);
+    struct kafka_broker_root *root = root_need(world);
     for (uint32_t i = 0; root != NULL && i < count; i++)
         if (vector_push(&world->region, &root->records, sizeof(struct log_record)) == NULL)
             return 0;
@@ -42,7 +42,7 @@ uint32_t log_record_new(struct world *world, uint32_t count)
 
 uint32_t log_producer_new(struct world *world)
 {
-    struct log_root *root = root_need(world);
+    struct kafka_broker_root *root = root_need(world);
     return root == NULL ? 0 : ++root->producers;
 }
 
@@ -79,7 +79,7 @@ struct log_place *log_place_at(const struct world *world, uint32_t version, uint
 uint32_t log_version_new(struct world *world, uint32_t like, uint32_t term, uint32_t nodes,
                          uint32_t places)
 {
-    struct log_root *root = root_need(world);
+    struct kafka_broker_root *root = root_need(world);
     uint64_t bytes = nodes * sizeof(struct log_node) + places * sizeof(struct log_place);
     ref at = root == NULL ? 0 : arena_take(&world->region, bytes);
     struct log_version *row =
@@ -125,9 +125,9 @@ static const struct group_name *group_at(const struct world *world, uint32_t gro
     return vector_at(&world->region, &root_of(world)->groups, group - 1);
 }
 
-uint32_t log_group(struct world *world, const char *cluster, const char *name)
+uint32_t kafka_broker_group(struct world *world, const char *cluster, const char *name)
 {
-    struct log_root *root = root_need(world);
+    struct kafka_broker_root *root = root_need(world);
     for (uint32_t i = 1; root != NULL && i <= root->groups.count; i++)
         if (strcmp(string_at(world, group_at(world, i)->cluster), cluster) == 0 &&
             strcmp(string_at(world, group_at(world, i)->name), name) == 0)

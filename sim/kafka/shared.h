@@ -33,7 +33,7 @@ struct log_version {
     uint32_t unused;
 };
 
-#define LOG_NODES_MOST 32u
+#define KAFKA_BROKER_NODES_MOST 32u
 
 struct log_node {
     uint32_t component; /* 0: it was removed */
@@ -69,7 +69,7 @@ void log_version_drop(struct world *world, uint32_t version); /* the newest: nob
 bool log_version_newer(const struct world *world, uint32_t one, uint32_t other);
 
 /* The number of a group of a cluster, which its brokers call by `cluster`. */
-uint32_t log_group(struct world *world, const char *cluster, const char *name);
+uint32_t kafka_broker_group(struct world *world, const char *cluster, const char *name);
 const char *log_group_name(const struct world *world, uint32_t group);
 uint32_t log_groups(const struct world *world);
 

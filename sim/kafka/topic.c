@@ -31,7 +31,7 @@ void topic_owes(struct world *world, struct topic_link *reader, const struct top
     if (row == NULL)
         return;
     *row = *what;
-    post_hold(world, log_record(world, what->record)->post);
+    bus_message_hold(world, log_record(world, what->record)->post);
 }
 
 /* Releases the partition's records that the reader has passed, or that were acknowledged before
@@ -44,7 +44,7 @@ static void owed_release(struct world *world, struct topic_link *link, uint32_t 
     for (uint32_t i = 0; i < link->owed.count; i++) {
         const struct topic_owed row = *owed_at(world, link, i);
         if (row.place == place && (row.end <= next || row.acked_ns < time_ns))
-            post_drop(world, log_record(world, row.record)->post);
+            bus_message_drop(world, log_record(world, row.record)->post);
         else
             *owed_at(world, link, kept++) = row;
     }
@@ -56,8 +56,8 @@ static void owed_release(struct world *world, struct topic_link *link, uint32_t 
 static void topic_discard(struct world *world, struct topic_link *link, enum missed why)
 {
     for (struct producer_record record; producer_discard(world, &link->producer, &record);) {
-        post_fails(world, record.post, why);
-        post_drop(world, record.post);
+        bus_message_fails(world, record.post, why);
+        bus_message_drop(world, record.post);
     }
 }
 
@@ -65,12 +65,12 @@ void topic_forget(struct world *world, struct topic_link *link)
 {
     topic_discard(world, link, MISSED_SERVER);
     for (uint32_t i = 0; i < link->owed.count; i++)
-        post_drop(world, log_record(world, owed_at(world, link, i)->record)->post);
+        bus_message_drop(world, log_record(world, owed_at(world, link, i)->record)->post);
     vector_clear(&world->region, &link->owed);
     ref post;
     while (topic_read(world, link, &post))
         if (post != 0)
-            post_drop(world, post);
+            bus_message_drop(world, post);
     producer_reset(world, &link->producer);
     fetcher_forget(world, &link->fetcher);
     vector_clear(&world->region, &link->records);
@@ -135,7 +135,7 @@ static void part_fetched(struct world *world, struct topic_link *link, const str
             *row = records[i];
             ref post = log_record(world, records[i])->post;
             if (post != 0)
-                post_hold(world, post);
+                bus_message_hold(world, post);
         }
     fetcher_changed(world, &link->fetcher, &link->producer.view, got->place);
 }
@@ -151,11 +151,11 @@ static void fetched(struct world *world, struct topic_link *link, uint32_t from,
         if (fetcher_part(world, &link->fetcher, got->place) != NULL)
             owed_release(world, link, got->place, 0);
     }
-    const struct places *asked = fetcher_asked(world, &link->fetcher, from);
+    const struct partition_set *asked = fetcher_asked(world, &link->fetcher, from);
     bool all = what->payload_bytes == 0 && world->now_ns > LOST_NS; /* it has read all there is */
     if (all && asked != NULL && link->owed.count != 0)
-        PLACES_EACH (place, asked)
-            owed_release(world, link, place, world->now_ns - LOST_NS);
+        PARTITION_SET_EACH(place, asked)
+    owed_release(world, link, place, world->now_ns - LOST_NS);
     fetcher_answered(world, &link->fetcher, from);
 }
 
@@ -199,7 +199,7 @@ uint64_t topic_payloads(const struct world *world, const struct topic_link *link
 
 bool topic_takes(struct world *world, uint32_t id, ref post)
 {
-    const struct post *p = post_at(world, post);
+    const struct bus_message *p = bus_message_at(world, post);
     return producing_takes(world, id, p->room.first, p->body, PRODUCING_REQUEST_BYTES);
 }
 

@@ -98,7 +98,7 @@ static struct view_link *link_need(struct world *world, uint32_t id, struct log_
     link->socket = connector_connect(world, id, component);
     link->asked_ns = world->now_ns;
     if (link->socket != 0) {
-        track_open(world, link->socket);
+        message_tracking_open(world, link->socket);
         tcp_set_cookie(world, link->socket, id, view->cookie);
         return link;
     }

@@ -12,32 +12,32 @@ static uint32_t target_of(const struct world *world, const char *name)
     return server != 0 && component_at(world, server)->kind == KIND_SERVER ? server : 0;
 }
 
-struct fleet *scaler_fleet(const struct world *world, uint32_t id)
+struct fleet *autoscaler_fleet(const struct world *world, uint32_t id)
 {
-    return fleet_with(world, target_of(world, parameter_text(world, id, SCALER_TARGET)));
+    return fleet_with(world, target_of(world, parameter_text(world, id, AUTOSCALER_TARGET)));
 }
 
-static bool scaler_check(struct world *world, uint32_t id, const uint64_t *values,
-                         struct error *error)
+static bool autoscaler_check(struct world *world, uint32_t id, const uint64_t *values,
+                             struct error *error)
 {
-    const char *name = string_at(world, (ref)values[SCALER_TARGET]);
+    const char *name = string_at(world, (ref)values[AUTOSCALER_TARGET]);
     uint32_t server = target_of(world, name);
     const struct fleet *fleet = fleet_with(world, server);
     if (server == 0 || (fleet != NULL && fleet->first != server))
-        return error_set(error, ERROR_SCALER_TARGET, SCALER_TARGET, name);
-    if (values[SCALER_MIN] > values[SCALER_MAX])
-        return error_set(error, ERROR_SCALER_BOUNDS, SCALER_MIN, NULL);
+        return error_set(error, ERROR_SCALER_TARGET, AUTOSCALER_TARGET, name);
+    if (values[AUTOSCALER_MIN] > values[AUTOSCALER_MAX])
+        return error_set(error, ERROR_SCALER_BOUNDS, AUTOSCALER_MIN, NULL);
     for (uint32_t other = 0; (other = component_next(world, other, KIND_NONE)) != 0;)
-        if (other != id && component_kind(world, other)->check == scaler_check &&
-            strcmp(parameter_text(world, other, SCALER_TARGET), name) == 0)
-            return error_set(error, ERROR_SCALER_TWICE, SCALER_TARGET, name,
+        if (other != id && component_kind(world, other)->check == autoscaler_check &&
+            strcmp(parameter_text(world, other, AUTOSCALER_TARGET), name) == 0)
+            return error_set(error, ERROR_SCALER_TWICE, AUTOSCALER_TARGET, name,
                              component_at(world, other)->name);
     return true;
 }
 
 static struct fleet *fleet_of_target(struct world *world, uint32_t id)
 {
-    uint32_t server = target_of(world, parameter_text(world, id, SCALER_TARGET));
+    uint32_t server = target_of(world, parameter_text(world, id, AUTOSCALER_TARGET));
     return server != 0 ? fleet_need(world, server) : NULL;
 }
 
@@ -54,7 +54,7 @@ static void scale(struct world *world, uint32_t id, struct fleet *fleet, uint64_
 
 static void timer_stop(struct world *world, uint32_t id)
 {
-    struct scaler *scaler = scaler_of(world, id);
+    struct autoscaler *scaler = autoscaler_of(world, id);
     world_cancel(world, scaler->timer);
     scaler->timer = scaler->late = 0;
 }
@@ -62,59 +62,59 @@ static void timer_stop(struct world *world, uint32_t id)
 static void timer_set(struct world *world, uint32_t id)
 {
     static const struct payload nothing;
-    struct scaler *scaler = scaler_of(world, id);
-    uint64_t read_ns = scaler->read_ns + parameter_get(world, id, SCALER_RESOLUTION);
-    uint64_t look_ns = scaler->looked_ns + parameter_get(world, id, SCALER_SYNC);
+    struct autoscaler *scaler = autoscaler_of(world, id);
+    uint64_t read_ns = scaler->read_ns + parameter_get(world, id, AUTOSCALER_RESOLUTION);
+    uint64_t look_ns = scaler->looked_ns + parameter_get(world, id, AUTOSCALER_SYNC);
     uint64_t next_ns = read_ns < look_ns ? read_ns : look_ns;
     timer_stop(world, id);
     scaler->timer =
         world_at(world, next_ns > world->now_ns ? next_ns : world->now_ns, id, 1, &nothing);
 }
 
-static void scaler_due(struct world *world, uint32_t id)
+static void autoscaler_due(struct world *world, uint32_t id)
 {
-    struct scaler *scaler = scaler_of(world, id);
+    struct autoscaler *scaler = autoscaler_of(world, id);
     struct fleet *fleet = fleet_of_target(world, id);
-    if (world->now_ns - scaler->read_ns >= parameter_get(world, id, SCALER_RESOLUTION)) {
+    if (world->now_ns - scaler->read_ns >= parameter_get(world, id, AUTOSCALER_RESOLUTION)) {
         scaler->read_ns = world->now_ns;
         if (fleet != NULL)
             scaler_read(world, fleet);
     }
-    if (world->now_ns - scaler->looked_ns >= parameter_get(world, id, SCALER_SYNC)) {
+    if (world->now_ns - scaler->looked_ns >= parameter_get(world, id, AUTOSCALER_SYNC)) {
         scaler->looked_ns = world->now_ns;
         if (fleet != NULL)
-            scale(world, id, fleet, scaler_look(world, id, fleet));
+            scale(world, id, fleet, autoscaler_look(world, id, fleet));
     }
     timer_set(world, id);
 }
 
 /* What it says of pods is the fleet's, which `deploy` sets, too: the last word holds. */
-static void scaler_changed(struct world *world, uint32_t id, unsigned parameter)
+static void autoscaler_changed(struct world *world, uint32_t id, unsigned parameter)
 {
-    static const uint8_t same[][2] = {{SCALER_POD_START, FLEET_POD_START},
-                                      {SCALER_IMAGE_PULL, FLEET_IMAGE_PULL},
-                                      {SCALER_PRE_STOP, FLEET_PRE_STOP},
-                                      {SCALER_TOLERATION, FLEET_TOLERATION}};
+    static const uint8_t same[][2] = {{AUTOSCALER_POD_START, FLEET_POD_START},
+                                      {AUTOSCALER_IMAGE_PULL, FLEET_IMAGE_PULL},
+                                      {AUTOSCALER_PRE_STOP, FLEET_PRE_STOP},
+                                      {AUTOSCALER_TOLERATION, FLEET_TOLERATION}};
     struct fleet *fleet = fleet_of_target(world, id);
     for (size_t i = 0; fleet != NULL && i < sizeof same / sizeof *same; i++)
         if (parameter == same[i][0] ||
-            (parameter == SCALER_TARGET &&
-             (parameter_is_written(world, id, same[i][0]) || parameter_get(world, id, SCALER_ASG))))
+            (parameter == AUTOSCALER_TARGET && (parameter_is_written(world, id, same[i][0]) ||
+                                                parameter_get(world, id, AUTOSCALER_ASG))))
             fleet->settings[same[i][1]] = parameter_get(world, id, same[i][0]);
     if (fleet != NULL)
-        fleet_set_group(world, fleet, parameter_get(world, id, SCALER_ASG));
-    if (fleet == NULL || parameter != SCALER_TARGET)
+        fleet_set_group(world, fleet, parameter_get(world, id, AUTOSCALER_ASG));
+    if (fleet == NULL || parameter != AUTOSCALER_TARGET)
         return;
-    scaler_of(world, id)->wishes.count = 0;
-    scaler_remember(world, id, (uint32_t)fleet->settings[FLEET_REPLICAS], 0);
+    autoscaler_of(world, id)->wishes.count = 0;
+    autoscaler_remember(world, id, (uint32_t)fleet->settings[FLEET_REPLICAS], 0);
 }
 
 /* Its bounds hold at once. */
-static void scaler_settled(struct world *world, uint32_t id)
+static void autoscaler_settled(struct world *world, uint32_t id)
 {
-    struct fleet *fleet = scaler_fleet(world, id);
-    uint64_t least = parameter_get(world, id, SCALER_MIN),
-             most = parameter_get(world, id, SCALER_MAX);
+    struct fleet *fleet = autoscaler_fleet(world, id);
+    uint64_t least = parameter_get(world, id, AUTOSCALER_MIN),
+             most = parameter_get(world, id, AUTOSCALER_MAX);
     if (fleet != NULL && !component_at(world, id)->paused) {
         uint64_t now = fleet->settings[FLEET_REPLICAS];
         scale(world, id, fleet, now < least ? least : now > most ? most : now);
@@ -122,18 +122,18 @@ static void scaler_settled(struct world *world, uint32_t id)
     timer_set(world, id);
 }
 
-static void scaler_signal(struct world *world, uint32_t id, enum signal signal)
+static void autoscaler_signal(struct world *world, uint32_t id, enum signal signal)
 {
-    struct scaler *scaler = scaler_of(world, id);
+    struct autoscaler *scaler = autoscaler_of(world, id);
     if (signal == SIGNAL_START) {
         scaler->read_ns = scaler->looked_ns = world->now_ns;
         scaler->high = 0;
-        scaler_changed(world, id, SCALER_TARGET);
-        scaler_settled(world, id);
-        if (scaler_fleet(world, id) != NULL)
-            scaler_read(world, scaler_fleet(world, id));
+        autoscaler_changed(world, id, AUTOSCALER_TARGET);
+        autoscaler_settled(world, id);
+        if (autoscaler_fleet(world, id) != NULL)
+            scaler_read(world, autoscaler_fleet(world, id));
     } else if (signal == SIGNAL_CONT && scaler->late) {
-        scaler_due(world, id);
+        autoscaler_due(world, id);
     } else if (signal != SIGNAL_CONT && signal != SIGNAL_STOP) {
         timer_stop(world, id);
         if (signal == SIGNAL_TERM && component_at(world, id)->up)
@@ -141,34 +141,34 @@ static void scaler_signal(struct world *world, uint32_t id, enum signal signal)
     }
 }
 
-static void scaler_event(struct world *world, uint32_t id, const struct event *event)
+static void autoscaler_event(struct world *world, uint32_t id, const struct event *event)
 {
     (void)event;
-    scaler_of(world, id)->timer = 0;
+    autoscaler_of(world, id)->timer = 0;
     if (component_at(world, id)->paused)
-        scaler_of(world, id)->late = 1;
+        autoscaler_of(world, id)->late = 1;
     else
-        scaler_due(world, id);
+        autoscaler_due(world, id);
 }
 
-static void scaler_removed(struct world *world, uint32_t id)
+static void autoscaler_removed(struct world *world, uint32_t id)
 {
     timer_stop(world, id);
-    vector_clear(&world->region, &scaler_of(world, id)->wishes);
+    vector_clear(&world->region, &autoscaler_of(world, id)->wishes);
 }
 
-static const struct over_time scaler_over_time[] = {
+static const struct over_time autoscaler_over_time[] = {
     {"ready_replicas", {"ready instances", "준비된 인스턴스"}},
     {"desired", {"desired instances", "목표 인스턴스"}},
     {NULL, {NULL, NULL}}};
 
-#define SCALER_KIND                                                                                \
-    .role = ROLE_SERVICE, .state_bytes = sizeof(struct scaler), .process = true,                   \
-    .buildable = true, .parameter_count = SCALER_PARAMETERS + RESTART_PARAMETERS,                  \
-    .metric_count = &scaler_metric_count, .metrics = scaler_metrics, .presets = scaler_presets,    \
-    .check = scaler_check, .signal = scaler_signal, .event = scaler_event,                         \
-    .changed = scaler_changed, .settled = scaler_settled, .removed = scaler_removed,               \
-    .over_time = scaler_over_time, .tell = scaler_tell,                                            \
+#define AUTOSCALER_KIND                                                                            \
+    .role = ROLE_SERVICE, .state_bytes = sizeof(struct autoscaler), .process = true,               \
+    .buildable = true, .parameter_count = AUTOSCALER_PARAMETERS + RESTART_PARAMETERS,              \
+    .metric_count = &autoscaler_metric_count, .metrics = autoscaler_metrics,                       \
+    .presets = autoscaler_presets, .check = autoscaler_check, .signal = autoscaler_signal,         \
+    .event = autoscaler_event, .changed = autoscaler_changed, .settled = autoscaler_settled,       \
+    .removed = autoscaler_removed, .over_time = autoscaler_over_time, .tell = autoscaler_tell,     \
     .tells = "kubectl get hpa|kubectl get pods|kubectl get deployment"
 
 const struct kind hpa_kind = {
@@ -177,11 +177,11 @@ const struct kind hpa_kind = {
     .en = "Kubernetes Horizontal Pod Autoscaler that scales a server based on load",
     .ko = "부하에 따라 서버의 파드 수를 조절하는 Kubernetes HPA",
     .parameters = hpa_parameters,
-    SCALER_KIND};
+    AUTOSCALER_KIND};
 
 const struct kind asg_kind = {.name = "asg",
                               .en =
                                   "Cloud auto scaling group, which takes minutes to add instances",
                               .ko = "인스턴스 추가에 몇 분이 걸리는 클라우드 오토 스케일링 그룹",
                               .parameters = asg_parameters,
-                              SCALER_KIND};
+                              AUTOSCALER_KIND};

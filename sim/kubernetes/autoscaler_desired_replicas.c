@@ -55,11 +55,11 @@ static bool cpu_is_early(const struct world *world, const struct pod *pod)
 static bool warms_up(const struct world *world, uint32_t id, const struct pod *pod)
 {
     return pod->due_ns != 0 &&
-           world->now_ns < pod->due_ns + parameter_get(world, id, SCALER_WARMUP);
+           world->now_ns < pod->due_ns + parameter_get(world, id, AUTOSCALER_WARMUP);
 }
 
 static struct groups groups_of(const struct world *world, uint32_t id, const struct fleet *fleet,
-                               enum scaler_metric metric)
+                               enum autoscaler_metric metric)
 {
     struct groups groups = {0};
     for (uint32_t i = 0; i < fleet->pods.count; i++) {
@@ -67,46 +67,46 @@ static struct groups groups_of(const struct world *world, uint32_t id, const str
         if (!pod_counts(pod))
             continue;
         if (pod->state == POD_PENDING || warms_up(world, id, pod) ||
-            (pod->window_ns != 0 && metric == SCALER_CPU && cpu_is_early(world, pod))) {
+            (pod->window_ns != 0 && metric == AUTOSCALER_CPU && cpu_is_early(world, pod))) {
             groups.unready++;
         } else if (pod->window_ns == 0) {
             groups.missing++;
         } else {
             groups.measured++;
-            groups.sum += metric == SCALER_CPU ? pod->cpu : pod->rate;
+            groups.sum += metric == AUTOSCALER_CPU ? pod->cpu : pod->rate;
         }
     }
     return groups;
 }
 
 /* CPU is reckoned in whole percent, a rate in thousandths. */
-static uint64_t mean_of(uint64_t sum, uint32_t count, enum scaler_metric metric)
+static uint64_t mean_of(uint64_t sum, uint32_t count, enum autoscaler_metric metric)
 {
-    uint64_t step = metric == SCALER_CPU ? PERCENT_ONE : RATE_ONE / 1000;
+    uint64_t step = metric == AUTOSCALER_CPU ? PERCENT_ONE : RATE_ONE / 1000;
     return sum / count / step * step;
 }
 
 static uint32_t wish_by(struct world *world, uint32_t id, const struct fleet *fleet,
-                        enum scaler_metric metric)
+                        enum autoscaler_metric metric)
 {
     struct groups groups = groups_of(world, id, fleet, metric);
     uint32_t now = (uint32_t)fleet->settings[FLEET_REPLICAS], count = groups.measured;
-    uint64_t target =
-        parameter_get(world, id, metric == SCALER_CPU ? SCALER_UTILIZATION : SCALER_VALUE);
-    scaler_of(world, id)->known[metric] = count != 0;
+    uint64_t target = parameter_get(
+        world, id, metric == AUTOSCALER_CPU ? AUTOSCALER_UTILIZATION : AUTOSCALER_VALUE);
+    autoscaler_of(world, id)->known[metric] = count != 0;
     if (count == 0)
         return now;
-    uint64_t use = scaler_of(world, id)->use[metric] = mean_of(groups.sum, count, metric);
+    uint64_t use = autoscaler_of(world, id)->use[metric] = mean_of(groups.sum, count, metric);
     bool up = use > target;
-    if (!up && groups.unready != 0 && parameter_get(world, id, SCALER_ASG))
+    if (!up && groups.unready != 0 && parameter_get(world, id, AUTOSCALER_ASG))
         return now; /* a group does not shrink while a machine warms up */
     /* Those without a measure count against the change: as idle on the way up, else as full. */
     if (!up)
-        groups.sum += groups.missing * (metric == SCALER_CPU && target < ALL ? ALL : target);
+        groups.sum += groups.missing * (metric == AUTOSCALER_CPU && target < ALL ? ALL : target);
     count += groups.missing + (up ? groups.unready : 0);
     use = mean_of(groups.sum, count, metric);
     uint64_t off = use > target ? use - target : target - use;
-    if (off <= target * parameter_get(world, id, SCALER_TOLERANCE) / FACTOR_ONE ||
+    if (off <= target * parameter_get(world, id, AUTOSCALER_TOLERANCE) / FACTOR_ONE ||
         (use > target) != up)
         return now;
     uint64_t wish = (use * count + target - 1) / target;
@@ -117,14 +117,14 @@ static uint32_t wish_by(struct world *world, uint32_t id, const struct fleet *fl
 
 static struct wish *wish_at(const struct world *world, uint32_t id, uint32_t i)
 {
-    return vector_at(&world->region, &scaler_of(world, id)->wishes, i);
+    return vector_at(&world->region, &autoscaler_of(world, id)->wishes, i);
 }
 
-void scaler_remember(struct world *world, uint32_t id, uint32_t replicas, int32_t change)
+void autoscaler_remember(struct world *world, uint32_t id, uint32_t replicas, int32_t change)
 {
-    struct vector *wishes = &scaler_of(world, id)->wishes;
-    uint64_t up_ns = parameter_get(world, id, SCALER_UP_WINDOW);
-    uint64_t down_ns = parameter_get(world, id, SCALER_DOWN_WINDOW);
+    struct vector *wishes = &autoscaler_of(world, id)->wishes;
+    uint64_t up_ns = parameter_get(world, id, AUTOSCALER_UP_WINDOW);
+    uint64_t down_ns = parameter_get(world, id, AUTOSCALER_DOWN_WINDOW);
     uint32_t kept = 0;
     for (uint32_t i = 0; i < wishes->count; i++) {
         uint64_t age_ns = world->now_ns - wish_at(world, id, i)->time_ns;
@@ -139,10 +139,10 @@ void scaler_remember(struct world *world, uint32_t id, uint32_t replicas, int32_
 
 static bool has_behavior(const struct world *world, uint32_t id)
 {
-    if (parameter_is_written(world, id, SCALER_BEHAVIOR))
-        return parameter_get(world, id, SCALER_BEHAVIOR);
-    return parameter_is_written(world, id, SCALER_UP_WINDOW) ||
-           parameter_is_written(world, id, SCALER_DOWN_WINDOW);
+    if (parameter_is_written(world, id, AUTOSCALER_BEHAVIOR))
+        return parameter_get(world, id, AUTOSCALER_BEHAVIOR);
+    return parameter_is_written(world, id, AUTOSCALER_UP_WINDOW) ||
+           parameter_is_written(world, id, AUTOSCALER_DOWN_WINDOW);
 }
 
 /* Up to the lowest wish of one window, down to the highest of the other; and not too fast. */
@@ -150,43 +150,43 @@ static uint32_t steadied(const struct world *world, uint32_t id, uint32_t now, u
 {
     uint32_t lowest = wish, highest = wish;
     int64_t before = now;
-    for (uint32_t i = 0; i < scaler_of(world, id)->wishes.count; i++) {
+    for (uint32_t i = 0; i < autoscaler_of(world, id)->wishes.count; i++) {
         const struct wish *old = wish_at(world, id, i);
         uint64_t age_ns = world->now_ns - old->time_ns;
-        if (age_ns < parameter_get(world, id, SCALER_UP_WINDOW) && old->replicas < lowest)
+        if (age_ns < parameter_get(world, id, AUTOSCALER_UP_WINDOW) && old->replicas < lowest)
             lowest = old->replicas;
-        if (age_ns < parameter_get(world, id, SCALER_DOWN_WINDOW) && old->replicas > highest)
+        if (age_ns < parameter_get(world, id, AUTOSCALER_DOWN_WINDOW) && old->replicas > highest)
             highest = old->replicas;
         before -= age_ns < POLICY_PERIOD_NS ? old->change : 0;
     }
     /* Without `behavior`, the highest recent recommendation also applies on the way up. */
-    if (!has_behavior(world, id) && !parameter_get(world, id, SCALER_ASG)) {
+    if (!has_behavior(world, id) && !parameter_get(world, id, AUTOSCALER_ASG)) {
         uint32_t max = 2 * now > SCALE_UP_LIMIT_MIN ? 2 * now : SCALE_UP_LIMIT_MIN;
         return highest < max ? highest : max;
     }
     if (lowest <= now)
         return highest < now ? highest : now;
     int64_t most = before + (before > POLICY_PODS ? before : POLICY_PODS);
-    if (parameter_get(world, id, SCALER_ASG) || lowest <= most)
+    if (parameter_get(world, id, AUTOSCALER_ASG) || lowest <= most)
         return lowest;
     return most > now ? (uint32_t)most : now;
 }
 
-uint32_t scaler_look(struct world *world, uint32_t id, const struct fleet *fleet)
+uint32_t autoscaler_look(struct world *world, uint32_t id, const struct fleet *fleet)
 {
-    struct scaler *scaler = scaler_of(world, id);
-    uint64_t metric = parameter_get(world, id, SCALER_METRIC);
+    struct autoscaler *scaler = autoscaler_of(world, id);
+    uint64_t metric = parameter_get(world, id, AUTOSCALER_METRIC);
     uint32_t now = (uint32_t)fleet->settings[FLEET_REPLICAS];
-    uint32_t least = (uint32_t)parameter_get(world, id, SCALER_MIN);
-    uint32_t most = (uint32_t)parameter_get(world, id, SCALER_MAX);
-    uint32_t by_cpu = wish_by(world, id, fleet, SCALER_CPU);
-    uint32_t wish = metric != SCALER_CPU ? wish_by(world, id, fleet, SCALER_REQUESTS) : 0;
-    wish = metric != SCALER_REQUESTS && by_cpu > wish ? by_cpu : wish;
+    uint32_t least = (uint32_t)parameter_get(world, id, AUTOSCALER_MIN);
+    uint32_t most = (uint32_t)parameter_get(world, id, AUTOSCALER_MAX);
+    uint32_t by_cpu = wish_by(world, id, fleet, AUTOSCALER_CPU);
+    uint32_t wish = metric != AUTOSCALER_CPU ? wish_by(world, id, fleet, AUTOSCALER_REQUESTS) : 0;
+    wish = metric != AUTOSCALER_REQUESTS && by_cpu > wish ? by_cpu : wish;
     scaler->high = wish > now ? scaler->high + 1 : 0;
-    if (wish > now && scaler->high < parameter_get(world, id, SCALER_PERIODS))
+    if (wish > now && scaler->high < parameter_get(world, id, AUTOSCALER_PERIODS))
         wish = now;
     uint32_t next = steadied(world, id, now, wish);
     next = next < least ? least : next > most ? most : next;
-    scaler_remember(world, id, wish, (int32_t)next - (int32_t)now);
+    autoscaler_remember(world, id, wish, (int32_t)next - (int32_t)now);
     return next;
 }

@@ -64,7 +64,7 @@
         "Delay before an instance on an unreachable host is replaced. The delay starts once the "  \
         "host is marked unreachable, which takes 50 s",                                            \
         "호스트가 unreachable로 판정(50초 소요)된 뒤 인스턴스를 교체하기까지의 시간"},                                       \
-    RESTART_PARAMETER_ROWS(SCALER_PARAMETERS)
+    RESTART_PARAMETER_ROWS(AUTOSCALER_PARAMETERS)
 /* clang-format on */
 
 const struct parameter hpa_parameters[] = {SCALER_ROWS("15s", "2s", "0s", "no", "1", "0s", "300s")};
@@ -72,50 +72,51 @@ const struct parameter hpa_parameters[] = {SCALER_ROWS("15s", "2s", "0s", "no", 
 const struct parameter asg_parameters[] = {
     SCALER_ROWS("60s", "60s", "30s", "yes", "3", "300s", "0s")};
 
-const struct preset scaler_presets[] = {{SCALER_ASG, 1, SCALER_SYNC, 60 * SECOND_NS},
-                                        {SCALER_ASG, 1, SCALER_RESOLUTION, 60 * SECOND_NS},
-                                        {SCALER_ASG, 1, SCALER_POD_START, 60 * SECOND_NS},
-                                        {SCALER_ASG, 1, SCALER_PRE_STOP, 30 * SECOND_NS},
-                                        {SCALER_ASG, 1, SCALER_PERIODS, 3},
-                                        {SCALER_ASG, 1, SCALER_WARMUP, 300 * SECOND_NS},
-                                        {SCALER_ASG, 1, SCALER_TOLERATION, 0},
-                                        {0, 0, 0, 0}};
+const struct preset autoscaler_presets[] = {
+    {AUTOSCALER_ASG, 1, AUTOSCALER_SYNC, 60 * SECOND_NS},
+    {AUTOSCALER_ASG, 1, AUTOSCALER_RESOLUTION, 60 * SECOND_NS},
+    {AUTOSCALER_ASG, 1, AUTOSCALER_POD_START, 60 * SECOND_NS},
+    {AUTOSCALER_ASG, 1, AUTOSCALER_PRE_STOP, 30 * SECOND_NS},
+    {AUTOSCALER_ASG, 1, AUTOSCALER_PERIODS, 3},
+    {AUTOSCALER_ASG, 1, AUTOSCALER_WARMUP, 300 * SECOND_NS},
+    {AUTOSCALER_ASG, 1, AUTOSCALER_TOLERATION, 0},
+    {0, 0, 0, 0}};
 
 static bool read_replicas(struct world *world, uint32_t id, struct value *value)
 {
-    const struct fleet *fleet = scaler_fleet(world, id);
+    const struct fleet *fleet = autoscaler_fleet(world, id);
     value->number = fleet != NULL ? fleet_count(world, fleet).all : 0;
     return true;
 }
 
 static bool read_ready(struct world *world, uint32_t id, struct value *value)
 {
-    const struct fleet *fleet = scaler_fleet(world, id);
+    const struct fleet *fleet = autoscaler_fleet(world, id);
     value->number = fleet != NULL ? fleet_count(world, fleet).ready : 0;
     return true;
 }
 
 static bool read_desired(struct world *world, uint32_t id, struct value *value)
 {
-    const struct fleet *fleet = scaler_fleet(world, id);
+    const struct fleet *fleet = autoscaler_fleet(world, id);
     value->number = fleet != NULL ? (int64_t)fleet->settings[FLEET_REPLICAS] : 0;
     return true;
 }
 
 static bool read_machine_time(struct world *world, uint32_t id, struct value *value)
 {
-    const struct fleet *fleet = scaler_fleet(world, id);
+    const struct fleet *fleet = autoscaler_fleet(world, id);
     value->number = fleet != NULL ? (int64_t)fleet_machine_ns(world, fleet) : 0;
     return fleet != NULL;
 }
 
 static bool read_utilization(struct world *world, uint32_t id, struct value *value)
 {
-    value->number = (int64_t)scaler_of(world, id)->use[SCALER_CPU];
-    return scaler_of(world, id)->known[SCALER_CPU] != 0;
+    value->number = (int64_t)autoscaler_of(world, id)->use[AUTOSCALER_CPU];
+    return autoscaler_of(world, id)->known[AUTOSCALER_CPU] != 0;
 }
 
-const struct metric scaler_metrics[] = {
+const struct metric autoscaler_metrics[] = {
     {"replicas", UNIT_COUNT, METRIC_GAUGE, 0, read_replicas,
      "Total instances, including the original server and instances that are not ready",
      "원본 서버를 포함한 인스턴스 수(준비 중 포함)", .sense = SENSE_NEUTRAL},
@@ -131,4 +132,4 @@ const struct metric scaler_metrics[] = {
      "Mean CPU utilization of the measured instances at the last evaluation",
      "마지막 평가 시점의 인스턴스 평균 CPU 사용률", .sense = SENSE_NEUTRAL},
     RESTART_METRIC_ROWS};
-const unsigned scaler_metric_count = sizeof scaler_metrics / sizeof *scaler_metrics;
+const unsigned autoscaler_metric_count = sizeof autoscaler_metrics / sizeof *autoscaler_metrics;

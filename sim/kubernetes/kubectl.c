@@ -39,25 +39,26 @@ static void age_add(struct text *text, uint64_t age_ns)
                     forms[i].rest);
 }
 
-static void use_add(struct text *text, uint64_t number, enum scaler_metric metric)
+static void use_add(struct text *text, uint64_t number, enum autoscaler_metric metric)
 {
-    uint64_t thousandths = metric == SCALER_CPU ? number : number / (RATE_ONE / 1000);
-    bool whole = metric == SCALER_CPU || thousandths % 1000 == 0;
+    uint64_t thousandths = metric == AUTOSCALER_CPU ? number : number / (RATE_ONE / 1000);
+    bool whole = metric == AUTOSCALER_CPU || thousandths % 1000 == 0;
     text_add_u64(text, whole ? thousandths / 1000 : thousandths);
-    text_add(text, metric == SCALER_CPU ? "%" : whole ? "" : "m");
+    text_add(text, metric == AUTOSCALER_CPU ? "%" : whole ? "" : "m");
 }
 
-static void target_add(const struct world *world, uint32_t id, enum scaler_metric metric,
+static void target_add(const struct world *world, uint32_t id, enum autoscaler_metric metric,
                        struct text *text)
 {
-    text_add(text, metric == SCALER_CPU ? "cpu: " : text->used != 0 ? ", " : "");
-    if (scaler_of(world, id)->known[metric])
-        use_add(text, scaler_of(world, id)->use[metric], metric);
+    text_add(text, metric == AUTOSCALER_CPU ? "cpu: " : text->used != 0 ? ", " : "");
+    if (autoscaler_of(world, id)->known[metric])
+        use_add(text, autoscaler_of(world, id)->use[metric], metric);
     else
         text_add(text, "<unknown>");
     text_add_char(text, '/');
     use_add(text,
-            parameter_get(world, id, metric == SCALER_CPU ? SCALER_UTILIZATION : SCALER_VALUE),
+            parameter_get(world, id,
+                          metric == AUTOSCALER_CPU ? AUTOSCALER_UTILIZATION : AUTOSCALER_VALUE),
             metric);
 }
 
@@ -68,12 +69,12 @@ static bool hpa_fill(const struct world *world, uint32_t id, const struct fleet 
         return false;
     text_add(&cells[0], component_at(world, id)->name);
     text_printf(&cells[1], "Deployment/%s", component_at(world, fleet->first)->name);
-    if (parameter_get(world, id, SCALER_METRIC) != SCALER_REQUESTS)
-        target_add(world, id, SCALER_CPU, &cells[2]);
-    if (parameter_get(world, id, SCALER_METRIC) != SCALER_CPU)
-        target_add(world, id, SCALER_REQUESTS, &cells[2]);
-    text_add_u64(&cells[3], parameter_get(world, id, SCALER_MIN));
-    text_add_u64(&cells[4], parameter_get(world, id, SCALER_MAX));
+    if (parameter_get(world, id, AUTOSCALER_METRIC) != AUTOSCALER_REQUESTS)
+        target_add(world, id, AUTOSCALER_CPU, &cells[2]);
+    if (parameter_get(world, id, AUTOSCALER_METRIC) != AUTOSCALER_CPU)
+        target_add(world, id, AUTOSCALER_REQUESTS, &cells[2]);
+    text_add_u64(&cells[3], parameter_get(world, id, AUTOSCALER_MIN));
+    text_add_u64(&cells[4], parameter_get(world, id, AUTOSCALER_MAX));
     text_add_u64(&cells[5], fleet->settings[FLEET_REPLICAS]);
     age_add(&cells[6], world->now_ns - component_at(world, id)->began_ns);
     return true;
@@ -124,7 +125,7 @@ static bool row_of(const struct world *world, uint32_t id, const struct table *t
         cells[k] = TEXT(row->cells[k]);
         text_add(&cells[k], i == 0 && table->heads[k] != NULL ? table->heads[k] : "");
     }
-    return i == 0 || table->fill(world, id, scaler_fleet(world, id), i - 1, cells);
+    return i == 0 || table->fill(world, id, autoscaler_fleet(world, id), i - 1, cells);
 }
 
 static void table_add(const struct world *world, uint32_t id, const struct table *table,
@@ -132,7 +133,7 @@ static void table_add(const struct world *world, uint32_t id, const struct table
 {
     size_t widths[COLUMNS] = {0};
     struct row row;
-    uint32_t rows = scaler_fleet(world, id)->pods.count + 1;
+    uint32_t rows = autoscaler_fleet(world, id)->pods.count + 1;
     for (uint32_t i = 0; i < rows; i++)
         for (unsigned k = row_of(world, id, table, i, &row) ? 0 : COLUMNS; k < COLUMNS; k++)
             widths[k] = strlen(row.cells[k]) > widths[k] ? strlen(row.cells[k]) : widths[k];
@@ -148,8 +149,8 @@ static void table_add(const struct world *world, uint32_t id, const struct table
     }
 }
 
-bool scaler_tell(struct world *world, uint32_t id, const struct command *words, struct text *answer,
-                 struct error *error)
+bool autoscaler_tell(struct world *world, uint32_t id, const struct command *words,
+                     struct text *answer, struct error *error)
 {
     static const struct table tables[] = {
         {"hpa horizontalpodautoscaler horizontalpodautoscalers",
@@ -159,10 +160,11 @@ bool scaler_tell(struct world *world, uint32_t id, const struct command *words, 
         {"deploy deployment deployments",
          {"NAME", "READY", "UP-TO-DATE", "AVAILABLE", "AGE"},
          deployment_fill}};
-    const char *target = parameter_text(world, id, SCALER_TARGET), *named = command_word(words, 3);
+    const char *target = parameter_text(world, id, AUTOSCALER_TARGET),
+               *named = command_word(words, 3);
     bool gets = strcmp(command_word(words, 0), "kubectl") == 0 &&
                 strcmp(command_word(words, 1), "get") == 0 && words->count <= 4;
-    if (scaler_fleet(world, id) == NULL)
+    if (autoscaler_fleet(world, id) == NULL)
         return error_set(error, ERROR_SCALER_TARGET, 0, target);
     for (size_t i = 0; gets && i < sizeof tables / sizeof *tables; i++) {
         const char *own = i == 0 ? component_at(world, id)->name : i == 2 ? target : "";

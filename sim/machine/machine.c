@@ -28,7 +28,7 @@ static void machine_init(struct world *world, uint32_t id)
     commit_start(world, id);
     cpu_set_cores(world, id, (uint32_t)parameter_get(world, id, MACHINE_CORES));
     cpu_set_speed(world, id, (uint32_t)parameter_get(world, id, MACHINE_CPU_SPEED));
-    card_changed(world, id);
+    network_card_changed(world, id);
 }
 
 static void machine_event(struct world *world, uint32_t id, const struct event *event)
@@ -91,7 +91,7 @@ static void machine_changed(struct world *world, uint32_t id, unsigned parameter
     case MACHINE_BASELINE_BANDWIDTH:
     case MACHINE_NETWORK_CREDIT:
     case MACHINE_NETWORK_QUEUE:
-        card_changed(world, id);
+        network_card_changed(world, id);
         break;
     default:
         break;
@@ -129,7 +129,7 @@ static void machine_removed(struct world *world, uint32_t id)
         return; /* it was never begun: its parameters were wrong */
     machine_power_off(world, id);
     machine_destroy_disk(world, id);
-    card_removed(world, id);
+    network_card_removed(world, id);
 }
 
 /* --- parameters that hang together ------------------------------------------------------------ */
@@ -193,34 +193,34 @@ static bool read_card(const struct world *world, uint32_t id, uint64_t number, s
 
 static bool read_busy_out(struct world *world, uint32_t id, struct value *value)
 {
-    return read_card(world, id, card_use(world, id, CARD_OUT).busy, value);
+    return read_card(world, id, network_card_use(world, id, NETWORK_CARD_OUT).busy, value);
 }
 
 static bool read_busy_in(struct world *world, uint32_t id, struct value *value)
 {
-    return read_card(world, id, card_use(world, id, CARD_IN).busy, value);
+    return read_card(world, id, network_card_use(world, id, NETWORK_CARD_IN).busy, value);
 }
 
 static bool read_credit_out(struct world *world, uint32_t id, struct value *value)
 {
-    return read_card(world, id, card_use(world, id, CARD_OUT).credit, value) &&
+    return read_card(world, id, network_card_use(world, id, NETWORK_CARD_OUT).credit, value) &&
            parameter_get(world, id, MACHINE_BASELINE_BANDWIDTH) != 0;
 }
 
 static bool read_credit_in(struct world *world, uint32_t id, struct value *value)
 {
-    return read_card(world, id, card_use(world, id, CARD_IN).credit, value) &&
+    return read_card(world, id, network_card_use(world, id, NETWORK_CARD_IN).credit, value) &&
            parameter_get(world, id, MACHINE_BASELINE_BANDWIDTH) != 0;
 }
 
 static bool read_exceeded_out(struct world *world, uint32_t id, struct value *value)
 {
-    return read_card(world, id, card_use(world, id, CARD_OUT).delayed, value);
+    return read_card(world, id, network_card_use(world, id, NETWORK_CARD_OUT).delayed, value);
 }
 
 static bool read_exceeded_in(struct world *world, uint32_t id, struct value *value)
 {
-    return read_card(world, id, card_use(world, id, CARD_IN).delayed, value);
+    return read_card(world, id, network_card_use(world, id, NETWORK_CARD_IN).delayed, value);
 }
 
 #define STATE(member) (uint32_t) offsetof(struct machine_state, member), NULL
@@ -279,19 +279,24 @@ static const struct metric metrics[] = {
      "Connections in TIME_WAIT (closed first by this host within the last 60 s)",
      "TIME_WAIT 상태인 연결 수(최근 60초 안에 이 호스트가 먼저 닫은 연결)", .sense = SENSE_NEUTRAL},
     /* The network card: what node_exporter calls node_network_..._total; the loopback is none. */
-    {"network_transmit_bytes", UNIT_SIZE, METRIC_COUNTER, STATE(card.traffic[CARD_OUT].bytes),
+    {"network_transmit_bytes", UNIT_SIZE, METRIC_COUNTER,
+     STATE(card.traffic[NETWORK_CARD_OUT].bytes),
      "Bytes sent to other hosts, including IP and TCP headers",
      "다른 호스트로 송신한 바이트 수(IP, TCP 헤더 포함)", .sense = SENSE_NEUTRAL},
-    {"network_receive_bytes", UNIT_SIZE, METRIC_COUNTER, STATE(card.traffic[CARD_IN].bytes),
+    {"network_receive_bytes", UNIT_SIZE, METRIC_COUNTER, STATE(card.traffic[NETWORK_CARD_IN].bytes),
      "Bytes received from other hosts", "다른 호스트에서 수신한 바이트 수", .sense = SENSE_NEUTRAL},
-    {"network_transmit_packets", UNIT_COUNT, METRIC_COUNTER, STATE(card.traffic[CARD_OUT].packets),
-     "Packets sent to other hosts", "다른 호스트로 송신한 패킷 수", .sense = SENSE_NEUTRAL},
-    {"network_receive_packets", UNIT_COUNT, METRIC_COUNTER, STATE(card.traffic[CARD_IN].packets),
-     "Packets received from other hosts", "다른 호스트에서 수신한 패킷 수", .sense = SENSE_NEUTRAL},
-    {"network_transmit_drop", UNIT_COUNT, METRIC_COUNTER, STATE(card.traffic[CARD_OUT].dropped),
+    {"network_transmit_packets", UNIT_COUNT, METRIC_COUNTER,
+     STATE(card.traffic[NETWORK_CARD_OUT].packets), "Packets sent to other hosts",
+     "다른 호스트로 송신한 패킷 수", .sense = SENSE_NEUTRAL},
+    {"network_receive_packets", UNIT_COUNT, METRIC_COUNTER,
+     STATE(card.traffic[NETWORK_CARD_IN].packets), "Packets received from other hosts",
+     "다른 호스트에서 수신한 패킷 수", .sense = SENSE_NEUTRAL},
+    {"network_transmit_drop", UNIT_COUNT, METRIC_COUNTER,
+     STATE(card.traffic[NETWORK_CARD_OUT].dropped),
      "Outgoing packets dropped because network-queue was full",
      "network-queue가 가득 차 드롭된 송신 패킷 수", .sense = SENSE_HARM},
-    {"network_receive_drop", UNIT_COUNT, METRIC_COUNTER, STATE(card.traffic[CARD_IN].dropped),
+    {"network_receive_drop", UNIT_COUNT, METRIC_COUNTER,
+     STATE(card.traffic[NETWORK_CARD_IN].dropped),
      "Incoming packets dropped because network-queue was full",
      "network-queue가 가득 차 드롭된 수신 패킷 수", .sense = SENSE_HARM},
     {"network_transmit_busy", UNIT_PERCENT, METRIC_GAUGE, 0, read_busy_out,
@@ -462,8 +467,9 @@ _Static_assert(sizeof parameters / sizeof *parameters == MACHINE_PARAMETERS,
 /* What goes through its network card waits. */
 static bool machine_is_full(const struct world *world, uint32_t id)
 {
-    return machine_at(world, id)->card.lines != 0 && (card_use(world, id, CARD_OUT).busy >= FULL ||
-                                                      card_use(world, id, CARD_IN).busy >= FULL);
+    return machine_at(world, id)->card.lines != 0 &&
+           (network_card_use(world, id, NETWORK_CARD_OUT).busy >= FULL ||
+            network_card_use(world, id, NETWORK_CARD_IN).busy >= FULL);
 }
 
 /* Of machines whose card has a limit: the others have no such figures. */

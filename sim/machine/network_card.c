@@ -14,11 +14,12 @@ struct line {
     uint64_t free_ns;            /* when it is done with all that it took */
     uint64_t queue;              /* packets that may wait */
     uint64_t delayed;
-    struct departures waiting;
+    struct transmit_queue waiting;
     struct meter busy;
 };
 
-static struct line *line_at(const struct world *world, uint32_t machine, enum card_line line)
+static struct line *line_at(const struct world *world, uint32_t machine,
+                            enum network_card_line line)
 {
     return (struct line *)arena_at(&world->region, machine_at(world, machine)->card.lines) + line;
 }
@@ -57,19 +58,19 @@ static uint64_t turn_ns(const struct line *line, uint64_t now_ns, uint64_t bits,
     return fast_ns;
 }
 
-bool card_take(struct world *world, uint32_t machine, enum card_line which, uint32_t bytes,
-               struct card_turn *turn)
+bool network_card_take(struct world *world, uint32_t machine, enum network_card_line which,
+                       uint32_t bytes, struct network_card_turn *turn)
 {
     struct line *line = line_at(world, machine, which);
     uint64_t now_ns = world->now_ns, spent_ns;
     /* One packet is on the line while `queue` of them wait. */
-    if (departures_after(world, &line->waiting, now_ns) > line->queue) {
+    if (transmit_queue_after(world, &line->waiting, now_ns) > line->queue) {
         line->delayed++;
         machine_at(world, machine)->card.traffic[which].dropped++;
         return false;
     }
     uint64_t took_ns = turn_ns(line, now_ns, (uint64_t)bytes * 8, &spent_ns);
-    uint64_t from_ns = which == CARD_OUT ? now_ns : now_ns - min_u64(now_ns, took_ns);
+    uint64_t from_ns = which == NETWORK_CARD_OUT ? now_ns : now_ns - min_u64(now_ns, took_ns);
     if (line->free_ns > from_ns)
         line->delayed++;
     rest(line, from_ns);
@@ -78,17 +79,18 @@ bool card_take(struct world *world, uint32_t machine, enum card_line which, uint
     turn->begin_ns = line->free_ns;
     turn->end_ns = line->free_ns += took_ns;
     line->credit_ns -= min_u64(line->credit_ns, spent_ns);
-    return departures_push(world, &line->waiting, turn->end_ns);
+    return transmit_queue_push(world, &line->waiting, turn->end_ns);
 }
 
-uint64_t card_done_ns(const struct world *world, uint32_t machine)
+uint64_t network_card_done_ns(const struct world *world, uint32_t machine)
 {
-    return line_at(world, machine, CARD_IN)->free_ns;
+    return line_at(world, machine, NETWORK_CARD_IN)->free_ns;
 }
 
 /* --- what it says --------------------------------------------------------------------------- */
 
-uint64_t card_wait_ns(const struct world *world, uint32_t machine, enum card_line which)
+uint64_t network_card_wait_ns(const struct world *world, uint32_t machine,
+                              enum network_card_line which)
 {
     if (machine_at(world, machine)->card.lines == 0)
         return 0;
@@ -96,13 +98,14 @@ uint64_t card_wait_ns(const struct world *world, uint32_t machine, enum card_lin
     return free_ns > world->now_ns ? free_ns - world->now_ns : 0;
 }
 
-struct card_use card_use(const struct world *world, uint32_t machine, enum card_line which)
+struct network_card_use network_card_use(const struct world *world, uint32_t machine,
+                                         enum network_card_line which)
 {
     if (machine_at(world, machine)->card.lines == 0)
-        return (struct card_use){0};
+        return (struct network_card_use){0};
     struct line line = *line_at(world, machine, which);
     rest(&line, world->now_ns);
-    return (struct card_use){
+    return (struct network_card_use){
         .busy = meter_last_second(&line.busy, world->now_ns),
         .credit = (uint64_t)((wide)line.credit_ns * line.baseline / 8 / SECOND_NS),
         .delayed = line.delayed,
@@ -131,31 +134,31 @@ static void line_set(struct line *line, uint64_t now_ns, const uint64_t *values)
     }
 }
 
-void card_changed(struct world *world, uint32_t machine)
+void network_card_changed(struct world *world, uint32_t machine)
 {
-    struct card *card = &machine_at(world, machine)->card;
+    struct network_card *card = &machine_at(world, machine)->card;
     const uint64_t *values = arena_at(&world->region, component_at(world, machine)->running);
     bool limited =
         values[MACHINE_BANDWIDTH] != UINT64_MAX || values[MACHINE_BASELINE_BANDWIDTH] != 0;
     if (card->lines == 0 && limited) {
-        card->lines = arena_take(&world->region, CARD_LINES * sizeof(struct line));
-        for (unsigned i = 0; card->lines != 0 && i < CARD_LINES; i++) {
+        card->lines = arena_take(&world->region, NETWORK_CARD_LINES * sizeof(struct line));
+        for (unsigned i = 0; card->lines != 0 && i < NETWORK_CARD_LINES; i++) {
             line_at(world, machine, i)->free_ns = world->now_ns;
             meter_start(&line_at(world, machine, i)->busy, world->now_ns);
         }
     }
     /* Once it had a limit it keeps its lines: packets that wait there stay in order. */
-    for (unsigned i = 0; card->lines != 0 && i < CARD_LINES; i++)
+    for (unsigned i = 0; card->lines != 0 && i < NETWORK_CARD_LINES; i++)
         line_set(line_at(world, machine, i), world->now_ns, values);
 }
 
-void card_removed(struct world *world, uint32_t machine)
+void network_card_removed(struct world *world, uint32_t machine)
 {
-    struct card *card = &machine_at(world, machine)->card;
+    struct network_card *card = &machine_at(world, machine)->card;
     if (card->lines == 0)
         return;
-    for (unsigned i = 0; i < CARD_LINES; i++)
-        departures_give(world, &line_at(world, machine, i)->waiting);
-    arena_give(&world->region, card->lines, CARD_LINES * sizeof(struct line));
+    for (unsigned i = 0; i < NETWORK_CARD_LINES; i++)
+        transmit_queue_give(world, &line_at(world, machine, i)->waiting);
+    arena_give(&world->region, card->lines, NETWORK_CARD_LINES * sizeof(struct line));
     card->lines = 0;
 }

@@ -15,16 +15,17 @@ static bool is_of_machine(const struct world *world, const char *word, uint32_t 
     return strcmp(word, component_at(world, machine)->name) == 0;
 }
 
-static enum coming ends(const struct world *world, uint32_t id,
-                        const struct command_packed *command)
+static enum next_fault ends(const struct world *world, uint32_t id,
+                            const struct command_packed *command)
 {
     const char *verb = command_packed_word(command, 0), *word = command_packed_word(command, 1);
     if (verb_has(verb, VERB_KILLS))
-        return strcmp(word, component_at(world, id)->name) == 0 ? COMING_KILL : COMING_NOTHING;
+        return strcmp(word, component_at(world, id)->name) == 0 ? NEXT_FAULT_KILL
+                                                                : NEXT_FAULT_NOTHING;
     if (!verb_has(verb, VERB_CUTS_POWER) ||
         !is_of_machine(world, word, component_at(world, id)->machine))
-        return COMING_NOTHING;
-    return verb_has(verb, VERB_WIPES_DISK) ? COMING_DESTROY : COMING_POWER;
+        return NEXT_FAULT_NOTHING;
+    return verb_has(verb, VERB_WIPES_DISK) ? NEXT_FAULT_DESTROY : NEXT_FAULT_POWER;
 }
 
 /* cut A B | A -> B | A~B, isolate A: names the machine. */
@@ -43,23 +44,24 @@ static bool cuts(const struct command_packed *command, const char *machine)
     return false;
 }
 
-enum coming coming_fault(const struct world *world, uint32_t id)
+enum next_fault next_fault_fault(const struct world *world, uint32_t id)
 {
     const char *machine = component_at(world, component_at(world, id)->machine)->name;
-    enum coming coming = COMING_NOTHING;
+    enum next_fault coming = NEXT_FAULT_NOTHING;
     uint64_t first_ns = TIME_NEVER, time_ns;
     for (uint32_t i = 0; i < world->schedule.count; i++) {
         const struct command_packed *command = world_scheduled_at(world, i, &time_ns);
-        enum coming one = command && time_ns < first_ns ? ends(world, id, command) : COMING_NOTHING;
-        if (one != COMING_NOTHING) {
+        enum next_fault one =
+            command && time_ns < first_ns ? ends(world, id, command) : NEXT_FAULT_NOTHING;
+        if (one != NEXT_FAULT_NOTHING) {
             coming = one;
             first_ns = time_ns;
         }
     }
-    for (uint32_t i = 0; i < world->schedule.count && coming == COMING_POWER; i++) {
+    for (uint32_t i = 0; i < world->schedule.count && coming == NEXT_FAULT_POWER; i++) {
         const struct command_packed *command = world_scheduled_at(world, i, &time_ns);
         if (command && time_ns == first_ns && cuts(command, machine))
-            coming = COMING_CUT;
+            coming = NEXT_FAULT_CUT;
     }
     return coming;
 }

@@ -9,14 +9,14 @@
 
 #include "sim/engine/world.h"
 
-enum coming {
-    COMING_NOTHING,
-    COMING_KILL,   /* of its process alone */
-    COMING_POWER,  /* its machine's */
-    COMING_CUT,    /* power and lines in the same instant */
-    COMING_DESTROY /* power and disk */
+enum next_fault {
+    NEXT_FAULT_NOTHING,
+    NEXT_FAULT_KILL,   /* of its process alone */
+    NEXT_FAULT_POWER,  /* its machine's */
+    NEXT_FAULT_CUT,    /* power and lines in the same instant */
+    NEXT_FAULT_DESTROY /* power and disk */
 };
 
-enum coming coming_fault(const struct world *world, uint32_t id);
+enum next_fault next_fault_fault(const struct world *world, uint32_t id);
 
 #endif

@@ -7,7 +7,7 @@
 
 #define FIRST_LIMIT 16u
 
-static COLD bool grow(struct world *world, struct departures *departures)
+static COLD bool grow(struct world *world, struct transmit_queue *departures)
 {
     uint32_t limit = departures->limit == 0 ? FIRST_LIMIT : departures->limit * 2;
     ref larger = arena_take(&world->region, (uint64_t)limit * sizeof(uint64_t));
@@ -24,16 +24,16 @@ static COLD bool grow(struct world *world, struct departures *departures)
     return true;
 }
 
-bool departures_push(struct world *world, struct departures *departures, uint64_t time_ns)
+bool transmit_queue_push(struct world *world, struct transmit_queue *departures, uint64_t time_ns)
 {
     if (departures->count == departures->limit && !grow(world, departures))
         return false;
-    departures_put(world, departures, time_ns);
+    transmit_queue_put(world, departures, time_ns);
     return true;
 }
 
-void departures_give(struct world *world, struct departures *departures)
+void transmit_queue_give(struct world *world, struct transmit_queue *departures)
 {
     arena_give(&world->region, departures->times, (uint64_t)departures->limit * sizeof(uint64_t));
-    *departures = (struct departures){0};
+    *departures = (struct transmit_queue){0};
 }

@@ -44,9 +44,10 @@ static uint32_t export_buckets(struct world *world, uint32_t part, unsigned metr
 /* An app without a database has no pool that it could tell of; the same goes for cures. */
 static bool is_of_no_pool(const struct world *world, uint32_t part, const struct metric *row)
 {
-    if (row->read == cure_read_state || row->read == cure_read_open_time ||
-        (row->read == NULL && row->offset < sizeof(struct cures) && pools_are_in(world, part)))
-        return !cures_are_on(world, part);
+    if (row->read == mitigation_read_state || row->read == mitigation_read_open_time ||
+        (row->read == NULL && row->offset < sizeof(struct mitigations) &&
+         pools_are_in(world, part)))
+        return !mitigations_are_on(world, part);
     bool of_pool = row->read == pools_read_active_mean ||
                    (row->read == NULL && row->offset < sizeof(struct pools));
     return of_pool && pools_are_in(world, part) && pools_of(world, part)->named == 0 &&

@@ -1,22 +1,22 @@
 /* Messages for a room that a bus takes to several servers: who of the room has got them. */
 #include "sim/net/bus_message.h"
 
-static uint64_t post_bytes(uint32_t words)
+static uint64_t bus_message_bytes(uint32_t words)
 {
-    return sizeof(struct post) + (uint64_t)words * sizeof(uint64_t);
+    return sizeof(struct bus_message) + (uint64_t)words * sizeof(uint64_t);
 }
 
 static uint64_t *reached(const struct world *world, ref post)
 {
-    return (uint64_t *)(void *)(post_at(world, post) + 1);
+    return (uint64_t *)(void *)(bus_message_at(world, post) + 1);
 }
 
-static ref post_take(struct world *world, const struct post *post, uint32_t words)
+static ref bus_message_take(struct world *world, const struct bus_message *post, uint32_t words)
 {
-    ref at = arena_take(&world->region, post_bytes(words));
+    ref at = arena_take(&world->region, bus_message_bytes(words));
     if (at == 0)
         return 0;
-    struct post *row = post_at(world, at);
+    struct bus_message *row = bus_message_at(world, at);
     *row = *post;
     row->copies = 1;
     row->kept = 0;
@@ -28,24 +28,25 @@ static ref post_take(struct world *world, const struct post *post, uint32_t word
     return at;
 }
 
-ref post_new(struct world *world, const struct post *post)
+ref bus_message_new(struct world *world, const struct bus_message *post)
 {
-    return post_take(world, post, (post->room.count + 63) / 64);
+    return bus_message_take(world, post, (post->room.count + 63) / 64);
 }
 
-ref post_new_said(struct world *world, struct string channel, struct string words)
+ref bus_message_new_said(struct world *world, struct string channel, struct string words)
 {
     const struct string both[] = {channel, words};
     uint32_t bytes = strings_packed_bytes(both, 2);
-    ref post = post_take(world, &(struct post){.said = bytes}, (bytes + 7) / 8);
+    ref post = bus_message_take(world, &(struct bus_message){.said = bytes}, (bytes + 7) / 8);
     if (post != 0)
-        strings_pack((char *)(post_at(world, post) + 1), both, 2);
+        strings_pack((char *)(bus_message_at(world, post) + 1), both, 2);
     return post;
 }
 
-bool post_said(const struct world *world, ref post, struct string *channel, struct string *words)
+bool bus_message_said(const struct world *world, ref post, struct string *channel,
+                      struct string *words)
 {
-    const struct post *p = post == 0 ? NULL : post_at(world, post);
+    const struct bus_message *p = post == 0 ? NULL : bus_message_at(world, post);
     if (p == NULL || p->said == 0)
         return false;
     const char *at = (const char *)(p + 1), *end = at + p->said;
@@ -56,9 +57,9 @@ bool post_said(const struct world *world, ref post, struct string *channel, stru
 
 /* Those who got nothing were not there, or are at a server that no copy went to, or something on
  * the way failed. */
-static void post_close(struct world *world, ref post)
+static void bus_message_close(struct world *world, ref post)
 {
-    struct post *p = post_at(world, post);
+    struct bus_message *p = bus_message_at(world, post);
     const uint64_t *bits = reached(world, post);
     uint32_t client = ws_client_of(world, p->audience);
     p->away = p->others = 0;
@@ -81,51 +82,51 @@ static void post_close(struct world *world, ref post)
         trace(world, client, TRACE_MESSAGE_ENDED, p->number, p->away + p->others);
 }
 
-static void post_open(struct world *world, const struct post *p)
+static void bus_message_open(struct world *world, const struct bus_message *p)
 {
     deliveries_posted(world, p->who.client, p->left);
     deliveries_missed(world, p->who.client, MISSED_AWAY, -(uint64_t)p->away);
     deliveries_missed(world, p->who.client, (enum missed)p->other, -(uint64_t)p->others);
 }
 
-static void post_free(struct world *world, ref post)
+static void bus_message_free(struct world *world, ref post)
 {
-    const struct post *p = post_at(world, post);
+    const struct bus_message *p = bus_message_at(world, post);
     if (p->copies == 0 && p->kept == 0)
-        arena_give(&world->region, post, post_bytes(p->words));
+        arena_give(&world->region, post, bus_message_bytes(p->words));
 }
 
-void post_hold(struct world *world, ref post)
+void bus_message_hold(struct world *world, ref post)
 {
-    struct post *p = post_at(world, post);
+    struct bus_message *p = bus_message_at(world, post);
     world->payloads++;
     if (p->copies++ == 0)
-        post_open(world, p);
+        bus_message_open(world, p);
 }
 
-void post_drop(struct world *world, ref post)
+void bus_message_drop(struct world *world, ref post)
 {
     world->payloads--;
-    if (--post_at(world, post)->copies > 0)
+    if (--bus_message_at(world, post)->copies > 0)
         return;
-    post_close(world, post);
-    post_free(world, post);
+    bus_message_close(world, post);
+    bus_message_free(world, post);
 }
 
-void post_keep(struct world *world, ref post)
+void bus_message_keep(struct world *world, ref post)
 {
-    post_at(world, post)->kept++;
+    bus_message_at(world, post)->kept++;
 }
 
-void post_leave(struct world *world, ref post)
+void bus_message_leave(struct world *world, ref post)
 {
-    post_at(world, post)->kept--;
-    post_free(world, post);
+    bus_message_at(world, post)->kept--;
+    bus_message_free(world, post);
 }
 
-bool post_reaches(struct world *world, ref post, uint32_t number)
+bool bus_message_reaches(struct world *world, ref post, uint32_t number)
 {
-    struct post *p = post_at(world, post);
+    struct bus_message *p = bus_message_at(world, post);
     uint32_t i = number - p->room.first;
     uint64_t *word = reached(world, post) + i / 64, bit = (uint64_t)1 << i % 64;
     if ((*word & bit) != 0)

@@ -23,7 +23,7 @@
 /* struct message.payload_bytes of one that carries a post. */
 #define PAYLOAD_POST UINT32_MAX
 
-struct post {
+struct bus_message {
     uint32_t copies, kept;
     uint32_t left;     /* of the room, that got nothing yet */
     uint32_t audience; /* ws_client_key of the client whose numbers the room's are */
@@ -42,51 +42,52 @@ struct post {
     uint32_t shard; /* 1: by SPUBLISH */
 };
 
-static inline struct post *post_at(const struct world *world, ref post)
+static inline struct bus_message *bus_message_at(const struct world *world, ref post)
 {
-    return (struct post *)arena_at(&world->region, post);
+    return (struct bus_message *)arena_at(&world->region, post);
 }
 
 /* Takes its numbers from *post; the caller has the first copy.  0: the region is full. */
-ref post_new(struct world *world, const struct post *post);
+ref bus_message_new(struct world *world, const struct bus_message *post);
 /* What an app says in a channel. */
-ref post_new_said(struct world *world, struct string channel, struct string words);
+ref bus_message_new_said(struct world *world, struct string channel, struct string words);
 /* False: it is of a room, as simulated servers say it. */
-bool post_said(const struct world *world, ref post, struct string *channel, struct string *words);
+bool bus_message_said(const struct world *world, ref post, struct string *channel,
+                      struct string *words);
 /* One copy more, and one less. */
-void post_hold(struct world *world, ref post);
-void post_drop(struct world *world, ref post);
+void bus_message_hold(struct world *world, ref post);
+void bus_message_drop(struct world *world, ref post);
 
 /* It is kept for later, and is not any more. */
-void post_keep(struct world *world, ref post);
-void post_leave(struct world *world, ref post);
+void bus_message_keep(struct world *world, ref post);
+void bus_message_leave(struct world *world, ref post);
 
 /* The message carries it from now on; whoever sends the message sends a copy. */
-static inline void post_carry(struct message *message, ref post)
+static inline void bus_message_carry(struct message *message, ref post)
 {
     message->payload = post;
     message->payload_bytes = post == 0 ? 0 : PAYLOAD_POST;
 }
-static inline ref post_of(const struct message *message)
+static inline ref bus_message_of(const struct message *message)
 {
     return message->payload_bytes == PAYLOAD_POST ? message->payload : 0;
 }
 
-static inline bool post_has_reached(const struct world *world, ref post, uint32_t number)
+static inline bool bus_message_has_reached(const struct world *world, ref post, uint32_t number)
 {
-    const struct post *p = post_at(world, post);
+    const struct bus_message *p = bus_message_at(world, post);
     const uint64_t *bits = (const uint64_t *)(const void *)(p + 1);
     uint32_t i = number - p->room.first;
     return (bits[i / 64] >> i % 64 & 1) != 0;
 }
 /* Is written to the connection with this number of the room.  True: the first time, which is the
  * delivery that counts. */
-bool post_reaches(struct world *world, ref post, uint32_t number);
+bool bus_message_reaches(struct world *world, ref post, uint32_t number);
 /* A copy came to nothing: who misses the message misses it for this, unless one did before. */
-static inline void post_fails(struct world *world, ref post, enum missed why)
+static inline void bus_message_fails(struct world *world, ref post, enum missed why)
 {
-    if (post != 0 && post_at(world, post)->why == 0)
-        post_at(world, post)->why = (uint32_t)why + 1;
+    if (post != 0 && bus_message_at(world, post)->why == 0)
+        bus_message_at(world, post)->why = (uint32_t)why + 1;
 }
 
 #endif

@@ -5,25 +5,25 @@
 
 #include "sim/net/tcp/tcp.h"
 
-struct served {
+struct external_ports {
     uint32_t component, port;
     char missed[120];
 };
 
-static struct served *row_at(const struct world *world, uint32_t i)
+static struct external_ports *row_at(const struct world *world, uint32_t i)
 {
     return vector_at(&world->region, &world->served, i);
 }
 
-void served_ip_add(struct text *text, const struct world *world, uint32_t component)
+void external_ports_ip_add(struct text *text, const struct world *world, uint32_t component)
 {
-    if (served_port(world, component) != 0)
+    if (external_ports_port(world, component) != 0)
         text_add(text, "127.0.0.1");
     else
         text_add_ip(text, tcp_address(world, component_at(world, component)->machine));
 }
 
-uint32_t served_component(const struct world *world, uint16_t port)
+uint32_t external_ports_component(const struct world *world, uint16_t port)
 {
     for (uint32_t i = 0; i < world->served.count; i++)
         if (row_at(world, i)->port == port)
@@ -31,7 +31,7 @@ uint32_t served_component(const struct world *world, uint16_t port)
     return 0;
 }
 
-static struct served *row_of(const struct world *world, uint32_t component)
+static struct external_ports *row_of(const struct world *world, uint32_t component)
 {
     for (uint32_t i = 0; i < world->served.count; i++)
         if (row_at(world, i)->component == component)
@@ -39,24 +39,24 @@ static struct served *row_of(const struct world *world, uint32_t component)
     return NULL;
 }
 
-uint16_t served_port(const struct world *world, uint32_t component)
+uint16_t external_ports_port(const struct world *world, uint32_t component)
 {
-    const struct served *row = row_of(world, component);
+    const struct external_ports *row = row_of(world, component);
     return row == NULL ? 0 : (uint16_t)row->port;
 }
 
-void served_put(struct world *world, uint32_t component, uint16_t port)
+void external_ports_put(struct world *world, uint32_t component, uint16_t port)
 {
-    struct served *row = row_of(world, component);
+    struct external_ports *row = row_of(world, component);
     if (row != NULL)
         row->port = port;
     else if ((row = vector_push(&world->region, &world->served, sizeof *row)) != NULL)
-        *row = (struct served){.component = component, .port = port};
+        *row = (struct external_ports){.component = component, .port = port};
 }
 
-void served_miss(struct world *world, uint32_t component, const char *name)
+void external_ports_miss(struct world *world, uint32_t component, const char *name)
 {
-    struct served *row = row_of(world, component);
+    struct external_ports *row = row_of(world, component);
     size_t bytes = strlen(name), used = row == NULL ? 0 : strlen(row->missed);
     if (row == NULL || used + bytes + 3 > sizeof row->missed)
         return;
@@ -71,8 +71,8 @@ void served_miss(struct world *world, uint32_t component, const char *name)
     text_printf(&text, "%s%s", used > 0 ? ", " : "", name);
 }
 
-const char *served_missed(const struct world *world, uint32_t component)
+const char *external_ports_missed(const struct world *world, uint32_t component)
 {
-    const struct served *row = row_of(world, component);
+    const struct external_ports *row = row_of(world, component);
     return row == NULL ? "" : row->missed;
 }

@@ -9,15 +9,15 @@
 
 #include "sim/engine/world.h"
 
-uint16_t served_port(const struct world *world, uint32_t component); /* 0: none */
+uint16_t external_ports_port(const struct world *world, uint32_t component); /* 0: none */
 /* Its address as an app is told it; where no port is open for it, the part's own. */
-void served_ip_add(struct text *text, const struct world *world, uint32_t component);
-void served_put(struct world *world, uint32_t component, uint16_t port);
-uint32_t served_component(const struct world *world, uint16_t port); /* 0: nobody has it */
+void external_ports_ip_add(struct text *text, const struct world *world, uint32_t component);
+void external_ports_put(struct world *world, uint32_t component, uint16_t port);
+uint32_t external_ports_component(const struct world *world, uint16_t port); /* 0: nobody has it */
 
 /* An app sent this part a command that Redis has and the lab has not. */
-void served_miss(struct world *world, uint32_t component, const char *name);
+void external_ports_miss(struct world *world, uint32_t component, const char *name);
 /* The first few of these, each once: "FUNCTION, ACL"; "" none. */
-const char *served_missed(const struct world *world, uint32_t component);
+const char *external_ports_missed(const struct world *world, uint32_t component);
 
 #endif

@@ -16,7 +16,7 @@ struct in_hand {
 static void payload_free(struct world *world, ref at, uint32_t bytes)
 {
     if (bytes == PAYLOAD_POST) {
-        post_drop(world, at);
+        bus_message_drop(world, at);
         return;
     }
     arena_give(&world->region, at, bytes);
@@ -70,8 +70,8 @@ void payload_drop(struct world *world, const struct message *message)
 
 void payload_copy(struct world *world, struct message *sent)
 {
-    if (post_of(sent) != 0) {
-        post_hold(world, sent->payload);
+    if (bus_message_of(sent) != 0) {
+        bus_message_hold(world, sent->payload);
         return;
     }
     const void *from = payload_of(world, sent);

@@ -108,7 +108,7 @@ void way_reset(struct world *world, uint32_t index)
     way->cut = 0;
 }
 
-static struct card *card_of(const struct world *world, uint32_t machine)
+static struct network_card *card_of(const struct world *world, uint32_t machine)
 {
     return &((struct machine_state *)component_state(world, machine))->card;
 }
@@ -153,13 +153,13 @@ static enum wire_fate lost_on_the_way(struct way *way, uint32_t kinds)
 
 /* Through the card that all ways of the machine share. */
 static bool card_sends(struct world *world, uint32_t machine, uint32_t bytes,
-                       struct card_turn *turn)
+                       struct network_card_turn *turn)
 {
-    struct card *card = card_of(world, machine);
-    if (card->lines != 0 && !card_take(world, machine, CARD_OUT, bytes, turn))
+    struct network_card *card = card_of(world, machine);
+    if (card->lines != 0 && !network_card_take(world, machine, NETWORK_CARD_OUT, bytes, turn))
         return false;
-    card->traffic[CARD_OUT].packets++;
-    card->traffic[CARD_OUT].bytes += bytes;
+    card->traffic[NETWORK_CARD_OUT].packets++;
+    card->traffic[NETWORK_CARD_OUT].bytes += bytes;
     return true;
 }
 
@@ -180,7 +180,7 @@ bool way_send(struct world *world, uint32_t index, uint32_t bytes, uint32_t kind
         return true;
     }
     trip->fate = lost_on_the_way(way, kinds);
-    struct card_turn turn = {world->now_ns, world->now_ns};
+    struct network_card_turn turn = {world->now_ns, world->now_ns};
     if (!card_sends(world, way->from, bytes, &turn)) {
         trip->fate = WIRE_QUEUE_FULL;
         return way_drop(world, way, bytes);
@@ -188,12 +188,12 @@ bool way_send(struct world *world, uint32_t index, uint32_t bytes, uint32_t kind
     if (trip->fate != WIRE_LEFT)
         return way_drop(world, way, bytes);
     /* One packet is on the wire while `queue` of them wait. */
-    if (departures_after(world, &way->leaving, turn.begin_ns) > way->values[LINK_QUEUE]) {
+    if (transmit_queue_after(world, &way->leaving, turn.begin_ns) > way->values[LINK_QUEUE]) {
         trip->fate = WIRE_QUEUE_FULL;
         return way_drop(world, way, bytes);
     }
     trip->arrival_ns = way_arrival(way, bytes, &turn);
-    if (!departures_push(world, &way->leaving, way->free_ns))
+    if (!transmit_queue_push(world, &way->leaving, way->free_ns))
         return false;
     way->left++;
     return true;
@@ -206,7 +206,7 @@ bool way_arrives(struct world *world, uint32_t index, uint32_t bytes, uint32_t e
     if (way->epoch != epoch)
         return way_drop(world, way, bytes);
     if (way->from != way->to && component_at(world, way->to)->up) {
-        struct card_traffic *traffic = &card_of(world, way->to)->traffic[CARD_IN];
+        struct network_card_traffic *traffic = &card_of(world, way->to)->traffic[NETWORK_CARD_IN];
         traffic->packets++;
         traffic->bytes += bytes;
     }
@@ -219,9 +219,9 @@ static bool card_gives(struct world *world, struct way *way, uint32_t bytes,
                        const struct event *event)
 {
     uint32_t machine = way->to;
-    struct card_turn turn;
-    uint64_t now_ns = world->now_ns, before_ns = card_done_ns(world, machine);
-    bool room = card_take(world, machine, CARD_IN, bytes, &turn);
+    struct network_card_turn turn;
+    uint64_t now_ns = world->now_ns, before_ns = network_card_done_ns(world, machine);
+    bool room = network_card_take(world, machine, NETWORK_CARD_IN, bytes, &turn);
     if (room && turn.end_ns <= now_ns && before_ns < now_ns)
         return true;
     uint64_t time_ns = room ? turn.end_ns : before_ns;

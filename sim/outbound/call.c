@@ -90,13 +90,13 @@ COLD static void gate_enter(struct world *world, uint32_t id, uint32_t call)
     struct outgoing_call *c = outgoing_at(world, id, call);
     uint32_t gate = call_target_gate(world, id, c->request.target), caller = call | CALL_CALLER_BIT;
     c->state = ATTEMPT_GATED;
-    c->cure = call_has(c, CALL_BREAKER_ONLY) ? cure_call_breaker_only(world, id, gate, caller)
-                                             : cure_call(world, id, gate, caller, 0);
+    c->cure = call_has(c, CALL_BREAKER_ONLY) ? mitigation_call_breaker_only(world, id, gate, caller)
+                                             : mitigation_call(world, id, gate, caller, 0);
 }
 
 static bool is_gated(const struct world *world, uint32_t id, const struct outgoing_call *c)
 {
-    return cures_are_on(world, id) && call_has(c, CALL_MITIGATED | CALL_BREAKER_ONLY);
+    return mitigations_are_on(world, id) && call_has(c, CALL_MITIGATED | CALL_BREAKER_ONLY);
 }
 
 __attribute__((flatten)) uint32_t call_start(struct world *world, uint32_t id,
@@ -119,7 +119,7 @@ __attribute__((flatten)) uint32_t call_start(struct world *world, uint32_t id,
         gate_enter(world, id, call);
         return call;
     }
-    cures_of(world, id)->attempts += call_has(c, CALL_COUNTED);
+    mitigations_of(world, id)->attempts += call_has(c, CALL_COUNTED);
     timer_start(world, id, &target->settings, c, call);
     if (call_has(c, CALL_SUBSCRIBES))
         call_connection_open(world, id, call);
@@ -149,7 +149,8 @@ COLD static bool attempt_is_retried(struct world *world, uint32_t id, uint32_t c
     struct call_target *target = call_target_at(world, id, c->request.target);
     if (c->state == ATTEMPT_QUEUED)
         call_dequeue(world, id, target, call);
-    bool retried = c->cure != 0 && cure_answered(world, id, c->cure, why) == CURE_RETRIED;
+    bool retried =
+        c->cure != 0 && mitigation_answered(world, id, c->cure, why) == MITIGATION_RETRIED;
     if (why == 0)
         return false;
     trace(world, id, TRACE_CALL_FAILED, c->request.number, why);
@@ -161,7 +162,7 @@ COLD static bool attempt_is_retried(struct world *world, uint32_t id, uint32_t c
     calls_of(world, id)->failed += call_has(c, CALL_COUNTED);
     /* The pool lists a database's exceptions itself, but it does not know of this timeout. */
     if (!call_has(c, CALL_HEALTH) && (!target->settings.sql || c->expired))
-        cures_count_failure(world, id, target->settings.name, why, is_gated(world, id, c));
+        mitigations_count_failure(world, id, target->settings.name, why, is_gated(world, id, c));
     return false;
 }
 
@@ -210,7 +211,7 @@ void call_cancel(struct world *world, uint32_t id, uint32_t call)
     else if (call_transaction(world, id, call) != 0)
         pools_give_up(world, id, c->carrier, false);
     if (c->cure != 0)
-        cure_drop(world, id, c->cure);
+        mitigation_drop(world, id, c->cure);
     if (c->write != 0)
         ledger_end(world, c->write, LEDGER_TIMED_OUT);
     if (call_has(c, CALL_PIPELINED))
@@ -252,7 +253,7 @@ bool call_expire(struct world *world, uint32_t id, uint32_t call, struct call_re
     if (c->state == ATTEMPT_RESENDING) {
         struct call_target *target = call_target_at(world, id, c->request.target);
         c->expired = 0;
-        cures_of(world, id)->attempts += call_has(c, CALL_COUNTED);
+        mitigations_of(world, id)->attempts += call_has(c, CALL_COUNTED);
         timer_start(world, id, &target->settings, c, call);
         attempt_send(world, id, target, c, call);
         return false;
@@ -314,16 +315,16 @@ static bool turn_take(struct world *world, uint32_t id, const struct cure_turn *
     struct outgoing_call *c = outgoing_at(world, id, call);
     struct call_target *target = call_target_at(world, id, c->request.target);
     switch (turn->step) {
-    case CURE_TIMED:
+    case MITIGATION_TIMED:
         timer_start(world, id, &target->settings, c, call);
         break;
-    case CURE_SEND:
+    case MITIGATION_SEND:
         attempt_send(world, id, target, c, call);
         break;
-    case CURE_AGAIN:
+    case MITIGATION_AGAIN:
         attempt_reset(world, c);
         break;
-    case CURE_FAILED:
+    case MITIGATION_FAILED:
         c->cure = 0;
         return call_finish(world, id, call, turn->why, result);
     }
@@ -338,7 +339,7 @@ COLD static bool deferred_next(struct world *world, uint32_t id, struct call_res
         if (call_expire(world, id, calls->overdue++, result))
             return true;
     calls->overdue = 0;
-    while (cure_next(world, id, &turn))
+    while (mitigation_next(world, id, &turn))
         if (turn_take(world, id, &turn, result))
             return true;
     return call_subscription_next(world, id, result);
@@ -404,7 +405,8 @@ bool calls_next(struct world *world, uint32_t id, struct call_result *result)
     for (;;) {
         if (calls->lettuce_has_work && lettuce_next(world, id, result))
             return true;
-        if ((calls->overdue | calls->readable.first | cures_of(world, id)->ready.first) != 0 &&
+        if ((calls->overdue | calls->readable.first | mitigations_of(world, id)->ready.first) !=
+                0 &&
             deferred_next(world, id, result))
             return true;
         for (uint32_t *link = &calls->waiting; *link != 0;) {

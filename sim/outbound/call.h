@@ -120,12 +120,12 @@ enum call_news {
     CALL_READY,        /* CALL_DELEGATED: send an attempt now, and report it with call_finish. */
     CALL_MESSAGE,      /* CALL_SUBSCRIBES: `response` has arrived, and the call goes on. */
     CALL_OTHER_SOCKET, /* The event `why` on the socket `to`; see CALL_COOKIE_OTHER. */
-    CALL_OTHER_TURN,   /* `turn` belongs to a cure_call that the origin made itself. */
+    CALL_OTHER_TURN,   /* `turn` belongs to a mitigation_call that the origin made itself. */
     CALL_OTHER_END     /* `end` belongs to a pools_ask that the origin made itself. */
 };
 
-/* calls_next is the only reader of cure_next and pools_next.  Callers that other code gives to
- * cure_call and pools_ask must not have this bit, and come back with CALL_FROM_ROUTE. */
+/* calls_next is the only reader of mitigation_next and pools_next.  Callers that other code gives
+ * to mitigation_call and pools_ask must not have this bit, and come back with CALL_FROM_ROUTE. */
 #define CALL_CALLER_BIT (1u << 31)
 
 struct call_result {
@@ -154,8 +154,8 @@ bool call_finish(struct world *world, uint32_t id, uint32_t call, unsigned why,
 
 /* --- the owner's process ---------------------------------------------------------------------- */
 
-void calls_init(struct world *world, uint32_t id, uint8_t event); /* After cures_init. */
-void calls_gone(struct world *world, uint32_t id);    /* Includes cures_gone and pools_gone. */
+void calls_init(struct world *world, uint32_t id, uint8_t event); /* After mitigations_init. */
+void calls_gone(struct world *world, uint32_t id); /* Includes mitigations_gone and pools_gone. */
 void calls_removed(struct world *world, uint32_t id); /* Includes those of the cures and pools. */
 uint64_t calls_payloads(const struct world *world, uint32_t id); /* For the kind's `payloads`. */
 

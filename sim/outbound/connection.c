@@ -190,7 +190,7 @@ COLD static bool error_received(struct world *world, uint32_t id, uint32_t index
     uint32_t call = connection->call;
     enum call_lookup lookup = call_target_at(world, id, connection->target)->settings.lookup;
     if (why == REFUSED_STATUS)
-        cures_of(world, id)->status = (uint16_t)response->http.status;
+        mitigations_of(world, id)->status = (uint16_t)response->http.status;
     if (why != REFUSED_MOVED)
         failure_log(world, id, &connection->on, (enum refusal)why, response);
     /* After a master has become a replica, a new connection asks the Sentinels again. */

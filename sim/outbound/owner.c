@@ -45,7 +45,7 @@ void calls_gone(struct world *world, uint32_t id)
     }
     calls->readable = (struct row_list){0, 0};
     calls->waiting = calls->overdue = 0;
-    cures_gone(world, id);
+    mitigations_gone(world, id);
     pools_gone(world, id);
 }
 
@@ -56,7 +56,7 @@ void calls_removed(struct world *world, uint32_t id)
         string_give(world, call_target_at(world, id, index)->names);
     vector_clear(&world->region, &calls_of(world, id)->targets);
     lettuce_removed(world, id);
-    cures_removed(world, id);
+    mitigations_removed(world, id);
     pools_removed(world, id);
 }
 

@@ -178,7 +178,7 @@ static void amqp_connect(const struct context *c)
     p->connect_deadline_ns = world->now_ns + CONNECT_NS;
     connector_open(world, &by, &p->connection);
     if (p->connection.socket != 0)
-        track_open(world, p->connection.socket);
+        message_tracking_open(world, p->connection.socket);
 }
 
 /* Messages that wait for a connection fail once every broker has been tried. */
@@ -231,8 +231,9 @@ static bool amqp_publish(const struct context *c, uint32_t row)
     /* The application takes the message for published, so the ledger follows it in the socket. */
     bool exists = component_at(world, p->connection.to)->kind == KIND_RABBITMQ;
     if (exists) {
-        track_publish(world, raft_root(world, p->connection.to), message->write);
-        track_put(world, p->connection.socket, TRACK_TO_BROKER, message->write);
+        message_tracking_publish(world, raft_root(world, p->connection.to), message->write);
+        message_tracking_put(world, p->connection.socket, MESSAGE_TRACKING_TO_BROKER,
+                             message->write);
     }
     publication_end(c, row, exists ? p->connection.to : 0, 0);
     return true;

@@ -14,7 +14,7 @@
 uint64_t redisson_delay_ns(struct world *world, uint32_t id, unsigned attempt)
 {
     uint64_t half_ms = attempt == 0 ? 500 : 1000;
-    return (half_ms + stream_below(&cures_of(world, id)->jitter, half_ms + 1)) * MS_NS;
+    return (half_ms + stream_below(&mitigations_of(world, id)->jitter, half_ms + 1)) * MS_NS;
 }
 
 bool redisson_awaits_timeout(const struct world *world, uint32_t id, uint32_t call)

@@ -79,8 +79,8 @@ COLD static void exchange_send(struct world *world, uint32_t id,
 {
     if (post == 0)
         return;
-    const struct exchange_word word = {post_at(world, post)->number, post_at(world, post)->body,
-                                       post};
+    const struct exchange_word word = {bus_message_at(world, post)->number,
+                                       bus_message_at(world, post)->body, post};
     exchange_publish(world, id, &connection->link, &word);
 }
 
@@ -106,7 +106,7 @@ bool request_send(struct world *world, uint32_t id, uint32_t index, struct call_
     if (call_has(c, CALL_GENERATED) && connection->is_redis) {
         message = generated_command(c, settings);
     } else if (call_is_exchange(world, connection->on.to)) {
-        exchange_send(world, id, connection, post_of(&c->request.message));
+        exchange_send(world, id, connection, bus_message_of(&c->request.message));
         return false;
     } else {
         message = call_has(c, CALL_GENERATED) ? http_request(world, c) : c->request.message;

@@ -59,7 +59,7 @@ static inline bool call_has(const struct outgoing_call *call, unsigned flags)
 /* The caller keeps a post alive, because it outlives the call. */
 static inline bool call_owns_payload(const struct outgoing_call *c)
 {
-    return c->request.message.payload != 0 && post_of(&c->request.message) == 0;
+    return c->request.message.payload != 0 && bus_message_of(&c->request.message) == 0;
 }
 
 /* call.c */

@@ -97,7 +97,7 @@ uint32_t call_target_gate(struct world *world, uint32_t id, uint32_t index)
 {
     struct call_target *target = call_target_at(world, id, index);
     if (target->gate == 0)
-        target->gate = cure_gate(world, id, target->settings.name);
+        target->gate = mitigation_gate(world, id, target->settings.name);
     return target->gate;
 }
 

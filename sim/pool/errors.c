@@ -237,7 +237,7 @@ void pools_report_errors(const struct world *world, uint32_t id, struct text *te
         struct text heading = TEXT((char[NAME_BYTES + 1]){0});
         text_printf(&heading, "%s\n", component_at(world, part)->name);
         const char *only = id != 0 && id != part ? component_at(world, id)->name : NULL;
-        bool named = cures_add_errors(text, world, part, only, heading.at);
+        bool named = mitigations_add_errors(text, world, part, only, heading.at);
         any = any || named;
         for (uint32_t i = 0; i < errors->count; i++) {
             const struct exception *e = vector_at(&world->region, errors, i);

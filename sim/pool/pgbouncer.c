@@ -20,12 +20,13 @@
 
 /* --- the log ---------------------------------------------------------------------------------- */
 
-void bouncer_log(struct world *world, uint32_t id, char side, uint32_t row, const char *words)
+void pgbouncer_log(struct world *world, uint32_t id, char side, uint32_t row, const char *words)
 {
     char line[280];
     struct text text = TEXT(line);
-    uint32_t socket = side == 'C' ? bouncer_client(world, id, row)->socket : 0;
-    uint32_t peer = side == 'C' ? tcp_peer(world, socket, id) : bouncer_server(world, id, row)->to;
+    uint32_t socket = side == 'C' ? pgbouncer_client(world, id, row)->socket : 0;
+    uint32_t peer =
+        side == 'C' ? tcp_peer(world, socket, id) : pgbouncer_server(world, id, row)->to;
     text_add(&text, side == 'C' ? "LOG C-0x" : "LOG S-0x");
     text_add_hex(&text, (side == 'C' ? 0x55d0c0de0000u : 0x55d0c1de0000u) + row * 0x2b0ull, 12);
     text_add(&text, ": app/app@");
@@ -41,24 +42,24 @@ void bouncer_log(struct world *world, uint32_t id, char side, uint32_t row, cons
     component_log(world, id, line);
 }
 
-void bouncer_log_closing(struct world *world, uint32_t id, char side, uint32_t row,
-                         const char *reason)
+void pgbouncer_log_closing(struct world *world, uint32_t id, char side, uint32_t row,
+                           const char *reason)
 {
     char words[160];
     struct text text = TEXT(words);
-    uint64_t born_ns = side == 'C' ? bouncer_client(world, id, row)->connected_ns
-                                   : bouncer_server(world, id, row)->connected_ns;
+    uint64_t born_ns = side == 'C' ? pgbouncer_client(world, id, row)->connected_ns
+                                   : pgbouncer_server(world, id, row)->connected_ns;
     text_printf(&text, "closing because: %s (age=", reason);
     text_add_u64(&text, (world->now_ns - born_ns) / SECOND_NS);
     text_add(&text, "s)");
-    bouncer_log(world, id, side, row, words);
+    pgbouncer_log(world, id, side, row, words);
 }
 
-void bouncer_log_refusal(struct world *world, uint32_t id, uint32_t row, const char *reason)
+void pgbouncer_log_refusal(struct world *world, uint32_t id, uint32_t row, const char *reason)
 {
     char line[200];
     struct text text = TEXT(line);
-    uint32_t peer = tcp_peer(world, bouncer_client(world, id, row)->socket, id);
+    uint32_t peer = tcp_peer(world, pgbouncer_client(world, id, row)->socket, id);
     text_add(&text, "LOG C: app/app@");
     if (component_is_process(world, peer))
         text_add_ip(&text, tcp_address(world, component_at(world, peer)->machine));
@@ -68,77 +69,77 @@ void bouncer_log_refusal(struct world *world, uint32_t id, uint32_t row, const c
 
 /* --- waiting ---------------------------------------------------------------------------------- */
 
-uint64_t bouncer_longest_wait(const struct world *world, uint32_t id)
+uint64_t pgbouncer_longest_wait(const struct world *world, uint32_t id)
 {
-    uint32_t first = bouncer_pool(world, id)->waiting.first;
-    return first == 0 ? 0 : world->now_ns - bouncer_client(world, id, first)->waits_ns;
+    uint32_t first = pgbouncer_pool(world, id)->waiting.first;
+    return first == 0 ? 0 : world->now_ns - pgbouncer_client(world, id, first)->waits_ns;
 }
 
-void bouncer_settle(struct world *world, uint32_t id)
+void pgbouncer_settle(struct world *world, uint32_t id)
 {
-    const struct bouncer_pool *pool = bouncer_pool(world, id);
+    const struct pgbouncer_pool *pool = pgbouncer_pool(world, id);
     if (pool->waiting_count == 0 || pool->paused || component_at(world, id)->paused)
         return;
     while (pool->waiting_count != 0 && pool->counts[SERVER_IDLE] != 0)
-        bouncer_client_serve(world, id, pool->waiting.first);
+        pgbouncer_client_serve(world, id, pool->waiting.first);
     while (pool->waiting_count > pool->counts[SERVER_TESTED] && pool->counts[SERVER_USED] != 0)
-        bouncer_server_test(world, id, pool->lists[SERVER_USED].first, SQL_PING);
+        pgbouncer_server_test(world, id, pool->lists[SERVER_USED].first, SQL_PING);
     if (pool->waiting_count > pool->counts[SERVER_TESTED])
-        bouncer_server_launch(world, id);
+        pgbouncer_server_launch(world, id);
 }
 
 /* Has the first in the line waited for longer than this setting allows? */
 static bool is_overdue(const struct world *world, uint32_t id, unsigned parameter)
 {
     uint64_t timeout_ns = parameter_get(world, id, parameter);
-    return timeout_ns != 0 && bouncer_longest_wait(world, id) > timeout_ns;
+    return timeout_ns != 0 && pgbouncer_longest_wait(world, id) > timeout_ns;
 }
 
 static void janitor(struct world *world, uint32_t id, const struct event *event)
 {
-    struct bouncer *bouncer = bouncer_of(world, id);
+    struct pgbouncer *bouncer = pgbouncer_of(world, id);
     (void)event;
     bouncer->pool.janitor = world_after(world, JANITOR_NS, id, 0, NULL);
     if (component_at(world, id)->paused)
         return;
-    bouncer_servers_tend(world, id);
-    for (; is_overdue(world, id, BOUNCER_WAIT_TIMEOUT); bouncer->wait_timeouts++)
-        bouncer_client_close(world, id, bouncer->pool.waiting.first, SQL_QUERY_WAIT_TIMEOUT,
-                             "query_wait_timeout");
-    while (!bouncer->pool.welcome && is_overdue(world, id, BOUNCER_LOGIN_TIMEOUT))
-        bouncer_client_close(world, id, bouncer->pool.waiting.first, SQL_FINE,
-                             "client_login_timeout (server down)");
-    bouncer_settle(world, id);
+    pgbouncer_servers_tend(world, id);
+    for (; is_overdue(world, id, PGBOUNCER_WAIT_TIMEOUT); bouncer->wait_timeouts++)
+        pgbouncer_client_close(world, id, bouncer->pool.waiting.first, SQL_QUERY_WAIT_TIMEOUT,
+                               "query_wait_timeout");
+    while (!bouncer->pool.welcome && is_overdue(world, id, PGBOUNCER_LOGIN_TIMEOUT))
+        pgbouncer_client_close(world, id, bouncer->pool.waiting.first, SQL_FINE,
+                               "client_login_timeout (server down)");
+    pgbouncer_settle(world, id);
 }
 
 /* --- the process ------------------------------------------------------------------------------ */
 
-static void bouncer_start(struct world *world, uint32_t id)
+static void pgbouncer_start(struct world *world, uint32_t id)
 {
     if (!memory_take(world, id, MEMORY_BYTES))
         return;
     tcp_listen(world, id, BACKLOG);
     component_log(world, id, "LOG listening on 0.0.0.0:6432");
     component_log(world, id, "LOG process up: PgBouncer 1.18.0");
-    bouncer_pool(world, id)->janitor = world_after(world, JANITOR_NS, id, 0, NULL);
+    pgbouncer_pool(world, id)->janitor = world_after(world, JANITOR_NS, id, 0, NULL);
 }
 
-static void bouncer_gone(struct world *world, uint32_t id)
+static void pgbouncer_gone(struct world *world, uint32_t id)
 {
-    struct bouncer_pool *pool = bouncer_pool(world, id);
+    struct pgbouncer_pool *pool = pgbouncer_pool(world, id);
     world_cancel(world, pool->janitor);
     for (uint32_t row = pool->waiting.first; row != 0;
-         row = bouncer_client(world, id, row)->links[ROW_AFTER])
-        payload_drop(world, &bouncer_client(world, id, row)->question);
-    rows_clear(&world->region, &pool->clients, sizeof(struct bouncer_client));
-    rows_clear(&world->region, &pool->servers, sizeof(struct bouncer_server));
-    *pool = (struct bouncer_pool){.clients = pool->clients, .servers = pool->servers};
+         row = pgbouncer_client(world, id, row)->links[ROW_AFTER])
+        payload_drop(world, &pgbouncer_client(world, id, row)->question);
+    rows_clear(&world->region, &pool->clients, sizeof(struct pgbouncer_client));
+    rows_clear(&world->region, &pool->servers, sizeof(struct pgbouncer_server));
+    *pool = (struct pgbouncer_pool){.clients = pool->clients, .servers = pool->servers};
     memory_give_all(world, id);
 }
 
-static void bouncer_signal(struct world *world, uint32_t id, enum signal signal)
+static void pgbouncer_signal(struct world *world, uint32_t id, enum signal signal)
 {
-    static const struct process process = {.start = bouncer_start, .gone = bouncer_gone};
+    static const struct process process = {.start = pgbouncer_start, .gone = pgbouncer_gone};
     if (signal == SIGNAL_TERM && component_at(world, id)->up)
         component_log(world, id, "LOG got SIGTERM, fast exit");
     process_signal(world, id, signal, &process);
@@ -153,80 +154,80 @@ static void cancel_socket(struct world *world, uint32_t id, uint32_t socket, uin
         tcp_send_last(world, socket, id, &cancel);
 }
 
-static void bouncer_socket(struct world *world, uint32_t id, uint32_t socket,
-                           enum socket_event what)
+static void pgbouncer_socket(struct world *world, uint32_t id, uint32_t socket,
+                             enum socket_event what)
 {
     uint64_t cookie = socket != 0 ? tcp_cookie(world, socket, id) : 0;
     if (what == SOCKET_ACCEPTABLE)
-        bouncer_accept(world, id);
-    else if (cookie >> 32 == BOUNCER_CLIENT)
-        bouncer_client_socket(world, id, (uint32_t)cookie, what);
-    else if (cookie >> 32 == BOUNCER_SERVER)
-        bouncer_server_socket(world, id, (uint32_t)cookie, what);
-    else if (cookie >> 32 == BOUNCER_CANCEL)
+        pgbouncer_accept(world, id);
+    else if (cookie >> 32 == PGBOUNCER_CLIENT)
+        pgbouncer_client_socket(world, id, (uint32_t)cookie, what);
+    else if (cookie >> 32 == PGBOUNCER_SERVER)
+        pgbouncer_server_socket(world, id, (uint32_t)cookie, what);
+    else if (cookie >> 32 == PGBOUNCER_CANCEL)
         cancel_socket(world, id, socket, (uint32_t)cookie, what);
-    bouncer_settle(world, id);
+    pgbouncer_settle(world, id);
 }
 
-static bool bouncer_check(struct world *world, uint32_t id, const uint64_t *values,
-                          struct error *error)
+static bool pgbouncer_check(struct world *world, uint32_t id, const uint64_t *values,
+                            struct error *error)
 {
-    const char *name = string_at(world, (ref)values[BOUNCER_TO]);
+    const char *name = string_at(world, (ref)values[PGBOUNCER_TO]);
     uint32_t to = component_find(world, name);
-    if (name[0] != 0 && to == 0 && strcmp(name, parameter_text(world, id, BOUNCER_TO)) == 0)
+    if (name[0] != 0 && to == 0 && strcmp(name, parameter_text(world, id, PGBOUNCER_TO)) == 0)
         return true; /* it was removed */
     if (name[0] != 0 && to == 0)
-        return error_set(error, ERROR_NOTHING_NAMED, BOUNCER_TO, name);
+        return error_set(error, ERROR_NOTHING_NAMED, PGBOUNCER_TO, name);
     if (to != 0 && component_at(world, to)->kind == KIND_ENDPOINT)
         to = dns_target(world, to);
     return (to != 0 && component_at(world, to)->kind == KIND_POSTGRES) ||
-           error_set(error, ERROR_BOUNCER_TO, BOUNCER_TO, NULL);
+           error_set(error, ERROR_BOUNCER_TO, PGBOUNCER_TO, NULL);
 }
 
 /* As RELOAD: connections to the old database end when their clients are done with them. */
-static void bouncer_changed(struct world *world, uint32_t id, unsigned parameter)
+static void pgbouncer_changed(struct world *world, uint32_t id, unsigned parameter)
 {
-    if (parameter == BOUNCER_TO && component_at(world, id)->up)
-        bouncer_servers_retire(world, id);
-    bouncer_settle(world, id);
+    if (parameter == PGBOUNCER_TO && component_at(world, id)->up)
+        pgbouncer_servers_retire(world, id);
+    pgbouncer_settle(world, id);
 }
 
 /* --- what others ask of it -------------------------------------------------------------------- */
 
-static uint32_t bouncer_leads_to(const struct world *world, uint32_t id, uint32_t i)
+static uint32_t pgbouncer_leads_to(const struct world *world, uint32_t id, uint32_t i)
 {
-    return i == 0 ? component_find(world, parameter_text(world, id, BOUNCER_TO)) : 0;
+    return i == 0 ? component_find(world, parameter_text(world, id, PGBOUNCER_TO)) : 0;
 }
 
-static void bouncer_depends(const struct world *world, uint32_t id, struct dependencies *on)
+static void pgbouncer_depends(const struct world *world, uint32_t id, struct dependencies *on)
 {
-    dependency_add(world, on, (struct dependency){.part = bouncer_leads_to(world, id, 0)});
+    dependency_add(world, on, (struct dependency){.part = pgbouncer_leads_to(world, id, 0)});
 }
 
-static bool bouncer_is_full(const struct world *world, uint32_t id)
+static bool pgbouncer_is_full(const struct world *world, uint32_t id)
 {
-    const struct bouncer_pool *pool = bouncer_pool(world, id);
+    const struct pgbouncer_pool *pool = pgbouncer_pool(world, id);
     return pool->waiting_count != 0 &&
-           bouncer_connected(pool) >= parameter_get(world, id, BOUNCER_POOL_SIZE);
+           pgbouncer_connected(pool) >= parameter_get(world, id, PGBOUNCER_POOL_SIZE);
 }
 
-static uint64_t bouncer_payloads(const struct world *world, uint32_t id)
+static uint64_t pgbouncer_payloads(const struct world *world, uint32_t id)
 {
     uint64_t count = 0;
-    for (uint32_t row = bouncer_pool(world, id)->waiting.first; row != 0;
-         row = bouncer_client(world, id, row)->links[ROW_AFTER])
-        count += bouncer_client(world, id, row)->question.payload != 0;
+    for (uint32_t row = pgbouncer_pool(world, id)->waiting.first; row != 0;
+         row = pgbouncer_client(world, id, row)->links[ROW_AFTER])
+        count += pgbouncer_client(world, id, row)->question.payload != 0;
     return count;
 }
 
-static const struct over_time bouncer_over_time[] = {
+static const struct over_time pgbouncer_over_time[] = {
     {"cl_waiting", {"waiting clients", "대기 클라이언트"}},
     {"sv_active", {"connections in use", "사용 중인 커넥션"}},
     {NULL, {NULL, NULL}}};
 
-static const struct protocol *const bouncer_protocols[] = {&sql_protocol, NULL};
+static const struct protocol *const pgbouncer_protocols[] = {&sql_protocol, NULL};
 
-static void bouncer_resources(struct world *world, uint32_t id, struct resource_list *list)
+static void pgbouncer_resources(struct world *world, uint32_t id, struct resource_list *list)
 {
     resource_add_metric(list, world, id, RESOURCE_CONNECTIONS, "connections", "max_client_conn");
     resource_add_metric(list, world, id, RESOURCE_POOL, "sv_active", "default_pool_size");
@@ -239,28 +240,28 @@ const struct kind bouncer_kind = {
     .ko = "많은 클라이언트가 소수의 PostgreSQL 커넥션을 공유하게 하는 PgBouncer",
     .role = ROLE_SERVICE,
     .taken_by = "kill",
-    .state_bytes = sizeof(struct bouncer),
+    .state_bytes = sizeof(struct pgbouncer),
     .process = true,
     .buildable = true,
     .ports = {6432},
-    .parameter_count = BOUNCER_PARAMETERS + RESTART_PARAMETERS,
-    .metric_count = &bouncer_metric_count,
-    .parameters = bouncer_parameters,
-    .resources = bouncer_resources,
-    .metrics = bouncer_metrics,
-    .check = bouncer_check,
-    .signal = bouncer_signal,
+    .parameter_count = PGBOUNCER_PARAMETERS + RESTART_PARAMETERS,
+    .metric_count = &pgbouncer_metric_count,
+    .parameters = pgbouncer_parameters,
+    .resources = pgbouncer_resources,
+    .metrics = pgbouncer_metrics,
+    .check = pgbouncer_check,
+    .signal = pgbouncer_signal,
     .event = janitor,
-    .socket = bouncer_socket,
-    .changed = bouncer_changed,
-    .tell = bouncer_tell,
+    .socket = pgbouncer_socket,
+    .changed = pgbouncer_changed,
+    .tell = pgbouncer_tell,
     .tells = "SHOW POOLS|SHOW CLIENTS|SHOW SERVERS|SHOW DATABASES|SHOW CONFIG|SHOW VERSION|SET|"
              "PAUSE|RESUME|RECONNECT",
-    .removed = bouncer_gone,
-    .leads_to = bouncer_leads_to,
-    .depends = bouncer_depends,
-    .is_full = bouncer_is_full,
-    .over_time = bouncer_over_time,
-    .payloads = bouncer_payloads,
-    .protocols = bouncer_protocols,
+    .removed = pgbouncer_gone,
+    .leads_to = pgbouncer_leads_to,
+    .depends = pgbouncer_depends,
+    .is_full = pgbouncer_is_full,
+    .over_time = pgbouncer_over_time,
+    .payloads = pgbouncer_payloads,
+    .protocols = pgbouncer_protocols,
 };

@@ -92,28 +92,28 @@ static void setting_put(const struct world *world, uint32_t id, unsigned place, 
 {
     struct text text = cell(cells, false);
     uint64_t value = parameter_get(world, id, place);
-    if (bouncer_parameters[place].unit == UNIT_SECONDS)
+    if (pgbouncer_parameters[place].unit == UNIT_SECONDS)
         text_add_decimal(&text, (int64_t)(value / US_NS), 6);
-    else if (bouncer_parameters[place].unit == UNIT_COUNT)
+    else if (pgbouncer_parameters[place].unit == UNIT_COUNT)
         text_add_u64(&text, value);
     else
-        parameter_add(&text, world, &bouncer_parameters[place], value);
+        parameter_add(&text, world, &pgbouncer_parameters[place], value);
 }
 
 static bool pools_row(const struct world *world, uint32_t id, uint32_t i, struct cells *cells)
 {
     static const uint8_t states[] = {SERVER_ACTIVE, SERVER_IDLE, SERVER_USED, SERVER_TESTED,
                                      SERVER_LOGIN};
-    const struct bouncer_pool *pool = bouncer_pool(world, id);
+    const struct pgbouncer_pool *pool = pgbouncer_pool(world, id);
     words_put(cells, "app");
     words_put(cells, "app");
     number_put(cells, pool->client_count - pool->waiting_count);
     number_put(cells, pool->waiting_count);
     for (size_t k = 0; k < sizeof states; k++)
         number_put(cells, pool->counts[states[k]]);
-    number_put(cells, bouncer_longest_wait(world, id) / SECOND_NS);
-    number_put(cells, bouncer_longest_wait(world, id) % SECOND_NS / US_NS);
-    setting_put(world, id, BOUNCER_POOL_MODE, cells);
+    number_put(cells, pgbouncer_longest_wait(world, id) / SECOND_NS);
+    number_put(cells, pgbouncer_longest_wait(world, id) % SECOND_NS / US_NS);
+    setting_put(world, id, PGBOUNCER_POOL_MODE, cells);
     return i == 1;
 }
 
@@ -131,9 +131,9 @@ static void socket_put(const struct world *world, struct cells *cells, const cha
 
 static bool clients_row(const struct world *world, uint32_t id, uint32_t i, struct cells *cells)
 {
-    if (i > bouncer_pool(world, id)->clients.used)
+    if (i > pgbouncer_pool(world, id)->clients.used)
         return false;
-    const struct bouncer_client *client = bouncer_client(world, id, i);
+    const struct pgbouncer_client *client = pgbouncer_client(world, id, i);
     if (client->socket == 0)
         return true;
     uint32_t peer = tcp_peer(world, client->socket, id);
@@ -148,9 +148,9 @@ static bool clients_row(const struct world *world, uint32_t id, uint32_t i, stru
 static bool servers_row(const struct world *world, uint32_t id, uint32_t i, struct cells *cells)
 {
     static const char *const states[SERVER_STATES] = {"new", "active", "idle", "used", "tested"};
-    if (i > bouncer_pool(world, id)->servers.used)
+    if (i > pgbouncer_pool(world, id)->servers.used)
         return false;
-    const struct bouncer_server *server = bouncer_server(world, id, i);
+    const struct pgbouncer_server *server = pgbouncer_server(world, id, i);
     if (server->socket == 0)
         return true;
     socket_put(world, cells, "S", states[server->state], server->to);
@@ -162,24 +162,24 @@ static bool servers_row(const struct world *world, uint32_t id, uint32_t i, stru
 
 static bool databases_row(const struct world *world, uint32_t id, uint32_t i, struct cells *cells)
 {
-    const struct bouncer_pool *pool = bouncer_pool(world, id);
+    const struct pgbouncer_pool *pool = pgbouncer_pool(world, id);
     words_put(cells, "app");
-    words_put(cells, parameter_text(world, id, BOUNCER_TO));
+    words_put(cells, parameter_text(world, id, PGBOUNCER_TO));
     number_put(cells, catalog[KIND_POSTGRES]->ports[0]);
     words_put(cells, "app");
-    number_put(cells, parameter_get(world, id, BOUNCER_POOL_SIZE));
-    number_put(cells, parameter_get(world, id, BOUNCER_MIN_POOL_SIZE));
-    number_put(cells, parameter_get(world, id, BOUNCER_RESERVE_SIZE));
-    number_put(cells, bouncer_connected(pool) + pool->counts[SERVER_LOGIN]);
+    number_put(cells, parameter_get(world, id, PGBOUNCER_POOL_SIZE));
+    number_put(cells, parameter_get(world, id, PGBOUNCER_MIN_POOL_SIZE));
+    number_put(cells, parameter_get(world, id, PGBOUNCER_RESERVE_SIZE));
+    number_put(cells, pgbouncer_connected(pool) + pool->counts[SERVER_LOGIN]);
     number_put(cells, pool->paused);
     return i == 1;
 }
 
 static bool config_row(const struct world *world, uint32_t id, uint32_t i, struct cells *cells)
 {
-    if (i == BOUNCER_PARAMETERS)
+    if (i == PGBOUNCER_PARAMETERS)
         return false;
-    words_put(cells, bouncer_parameters[i].name); /* the first, `to`, is of the database */
+    words_put(cells, pgbouncer_parameters[i].name); /* the first, `to`, is of the database */
     setting_put(world, id, i, cells);
     words_put(cells, "yes");
     return true;
@@ -216,8 +216,8 @@ static void set(struct world *world, uint32_t id, const char *key, const char *w
     int place = parameter_find(component_kind(world, id), key);
     struct error error;
     uint64_t value;
-    bool works = place > BOUNCER_TO &&
-                 parameter_parse(world, &bouncer_parameters[place], words, &value, &error);
+    bool works = place > PGBOUNCER_TO &&
+                 parameter_parse(world, &pgbouncer_parameters[place], words, &value, &error);
     if (works)
         parameter_put(world, id, (unsigned)place, value);
     text_add(answer, works ? "SET" : "ERROR:  SET failed");
@@ -225,7 +225,7 @@ static void set(struct world *world, uint32_t id, const char *key, const char *w
 
 static void pause_set(struct world *world, uint32_t id, bool pause, struct text *answer)
 {
-    struct bouncer_pool *pool = bouncer_pool(world, id);
+    struct pgbouncer_pool *pool = pgbouncer_pool(world, id);
     if (pool->paused == pause) {
         text_add(answer, pause ? "ERROR:  already suspended/paused"
                                : "ERROR:  pooler is not paused/suspended");
@@ -234,7 +234,7 @@ static void pause_set(struct world *world, uint32_t id, bool pause, struct text 
     pool->paused = pause;
     component_log(world, id, pause ? "LOG PAUSE command issued" : "LOG RESUME command issued");
     text_add(answer, pause ? "PAUSE" : "RESUME");
-    bouncer_servers_tend(world, id);
+    pgbouncer_servers_tend(world, id);
 }
 
 /* The words of the line; = ; and quotes only part them. */
@@ -258,8 +258,8 @@ static void statement_read(struct statement *statement, const struct command *co
         statement->count++;
 }
 
-bool bouncer_tell(struct world *world, uint32_t id, const struct command *words,
-                  struct text *answer, struct error *error)
+bool pgbouncer_tell(struct world *world, uint32_t id, const struct command *words,
+                    struct text *answer, struct error *error)
 {
     struct statement said = {0};
     statement_read(&said, words);
@@ -277,11 +277,11 @@ bool bouncer_tell(struct world *world, uint32_t id, const struct command *words,
         pause_set(world, id, text_same_key(verb, "PAUSE"), answer);
     } else if (alone && text_same_key(verb, "RECONNECT")) {
         component_log(world, id, "LOG RECONNECT command issued");
-        bouncer_servers_retire(world, id);
+        pgbouncer_servers_retire(world, id);
         text_add(answer, "RECONNECT");
     } else {
         return error_set(error, ERROR_BOUNCER_TELL, 0, NULL);
     }
-    bouncer_settle(world, id);
+    pgbouncer_settle(world, id);
     return true;
 }

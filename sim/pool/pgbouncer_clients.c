@@ -7,38 +7,38 @@
 
 static struct row_links links_of(const struct world *world, uint32_t id)
 {
-    return ROW_LINKS(struct bouncer_client, links, bouncer_client(world, id, 1));
+    return ROW_LINKS(struct pgbouncer_client, links, pgbouncer_client(world, id, 1));
 }
 
 static void wait_begin(struct world *world, uint32_t id, uint32_t row)
 {
-    struct bouncer_pool *pool = bouncer_pool(world, id);
-    bouncer_client(world, id, row)->waits = 1;
-    bouncer_client(world, id, row)->waits_ns = world->now_ns;
+    struct pgbouncer_pool *pool = pgbouncer_pool(world, id);
+    pgbouncer_client(world, id, row)->waits = 1;
+    pgbouncer_client(world, id, row)->waits_ns = world->now_ns;
     row_list_put_last(links_of(world, id), &pool->waiting, row);
     pool->waiting_count++;
-    payload_keep(world, &bouncer_client(world, id, row)->question);
+    payload_keep(world, &pgbouncer_client(world, id, row)->question);
 }
 
 static void wait_end(struct world *world, uint32_t id, uint32_t row)
 {
-    struct bouncer_pool *pool = bouncer_pool(world, id);
-    bouncer_client(world, id, row)->waits = 0;
+    struct pgbouncer_pool *pool = pgbouncer_pool(world, id);
+    pgbouncer_client(world, id, row)->waits = 0;
     row_list_take_out(links_of(world, id), &pool->waiting, row);
     pool->waiting_count--;
-    payload_drop(world, &bouncer_client(world, id, row)->question);
+    payload_drop(world, &pgbouncer_client(world, id, row)->question);
 }
 
-void bouncer_client_close(struct world *world, uint32_t id, uint32_t row, enum sql_error error,
-                          const char *reason)
+void pgbouncer_client_close(struct world *world, uint32_t id, uint32_t row, enum sql_error error,
+                            const char *reason)
 {
-    struct bouncer_pool *pool = bouncer_pool(world, id);
-    const struct bouncer_client client = *bouncer_client(world, id, row);
+    struct pgbouncer_pool *pool = pgbouncer_pool(world, id);
+    const struct pgbouncer_client client = *pgbouncer_client(world, id, row);
     const struct message words = sql_error_message(SQL_POSTGRES, error, true);
     if (reason != NULL && error != SQL_FINE)
-        bouncer_log_refusal(world, id, row, reason);
+        pgbouncer_log_refusal(world, id, row, reason);
     else if (reason != NULL)
-        bouncer_log_closing(world, id, 'C', row, reason);
+        pgbouncer_log_closing(world, id, 'C', row, reason);
     if (client.waits)
         wait_end(world, id, row);
     if (error != SQL_FINE)
@@ -48,30 +48,30 @@ void bouncer_client_close(struct world *world, uint32_t id, uint32_t row, enum s
     pool->client_count--;
     if (client.server == 0)
         return;
-    struct bouncer_server *server = bouncer_server(world, id, client.server);
+    struct pgbouncer_server *server = pgbouncer_server(world, id, client.server);
     server->client = 0;
     if (server->asked != 0 || server->in_transaction)
-        bouncer_server_close(world, id, client.server, SQL_FINE,
-                             "client disconnect while server was not ready");
+        pgbouncer_server_close(world, id, client.server, SQL_FINE,
+                               "client disconnect while server was not ready");
     else
-        bouncer_server_release(world, id, client.server);
+        pgbouncer_server_release(world, id, client.server);
 }
 
-void bouncer_accept(struct world *world, uint32_t id)
+void pgbouncer_accept(struct world *world, uint32_t id)
 {
-    struct bouncer_pool *pool = bouncer_pool(world, id);
+    struct pgbouncer_pool *pool = pgbouncer_pool(world, id);
     for (uint32_t socket; (socket = tcp_accept(world, id)) != 0;) {
-        uint32_t row = rows_take(&world->region, &pool->clients, sizeof(struct bouncer_client));
+        uint32_t row = rows_take(&world->region, &pool->clients, sizeof(struct pgbouncer_client));
         if (row == 0) {
             tcp_abort(world, socket, id);
             return;
         }
-        *bouncer_client(world, id, row) = (struct bouncer_client){
+        *pgbouncer_client(world, id, row) = (struct pgbouncer_client){
             .socket = socket, .serial = ++pool->serial, .connected_ns = world->now_ns};
         pool->client_count++;
         tcp_set_option(world, socket, id, TCP_OPTION_NODELAY, 1);
         tcp_set_option(world, socket, id, TCP_OPTION_KEEPALIVE, 1);
-        tcp_set_cookie(world, socket, id, (uint64_t)BOUNCER_CLIENT << 32 | row);
+        tcp_set_cookie(world, socket, id, (uint64_t)PGBOUNCER_CLIENT << 32 | row);
     }
 }
 
@@ -79,7 +79,7 @@ void bouncer_accept(struct world *world, uint32_t id)
 
 static void welcome(struct world *world, uint32_t id, uint32_t row)
 {
-    struct bouncer_client *client = bouncer_client(world, id, row);
+    struct pgbouncer_client *client = pgbouncer_client(world, id, row);
     struct message ready = sql_message(SQL_POSTGRES, SQL_READY);
     ready.sql.key = (uint64_t)client->serial << 32 | row;
     client->welcomed = 1;
@@ -89,16 +89,16 @@ static void welcome(struct world *world, uint32_t id, uint32_t row)
 /* PgBouncer answers by itself, with what the database said at the first login. */
 static void login_step(struct world *world, uint32_t id, uint32_t row, const struct message *step)
 {
-    struct bouncer *bouncer = bouncer_of(world, id);
-    struct bouncer_client *client = bouncer_client(world, id, row);
+    struct pgbouncer *bouncer = pgbouncer_of(world, id);
+    struct pgbouncer_client *client = pgbouncer_client(world, id, row);
     const struct message challenge = sql_message(SQL_POSTGRES, SQL_CHALLENGE);
     if (step->type != (client->proofs == 0 ? SQL_HELLO : SQL_PROOF)) {
-        bouncer_client_close(world, id, row, SQL_FINE, "bad packet");
+        pgbouncer_client_close(world, id, row, SQL_FINE, "bad packet");
     } else if (step->type == SQL_HELLO &&
-               bouncer->pool.client_count > parameter_get(world, id, BOUNCER_MAX_CLIENTS)) {
+               bouncer->pool.client_count > parameter_get(world, id, PGBOUNCER_MAX_CLIENTS)) {
         bouncer->rejected++;
-        bouncer_client_close(world, id, row, SQL_NO_MORE_CLIENTS,
-                             "no more connections allowed (max_client_conn)");
+        pgbouncer_client_close(world, id, row, SQL_NO_MORE_CLIENTS,
+                               "no more connections allowed (max_client_conn)");
     } else if (client->proofs++ < PROOFS) {
         tcp_send(world, client->socket, id, &challenge);
     } else if (bouncer->pool.welcome) {
@@ -114,46 +114,47 @@ static void login_step(struct world *world, uint32_t id, uint32_t row, const str
 static void cancel(struct world *world, uint32_t id, uint64_t key)
 {
     uint32_t row = (uint32_t)key;
-    if (row == 0 || row > bouncer_pool(world, id)->clients.used)
+    if (row == 0 || row > pgbouncer_pool(world, id)->clients.used)
         return;
-    const struct bouncer_client *client = bouncer_client(world, id, row);
+    const struct pgbouncer_client *client = pgbouncer_client(world, id, row);
     if (client->socket == 0 || client->serial != key >> 32 || client->server == 0)
         return;
-    const struct bouncer_server *server = bouncer_server(world, id, client->server);
+    const struct pgbouncer_server *server = pgbouncer_server(world, id, client->server);
     uint32_t socket = connector_connect(world, id, server->to);
     if (socket != 0)
-        tcp_set_cookie(world, socket, id, (uint64_t)BOUNCER_CANCEL << 32 | server->pid);
+        tcp_set_cookie(world, socket, id, (uint64_t)PGBOUNCER_CANCEL << 32 | server->pid);
 }
 
 static void pass_on(struct world *world, uint32_t id, uint32_t row, const struct message *question)
 {
-    struct bouncer_client *client = bouncer_client(world, id, row);
+    struct pgbouncer_client *client = pgbouncer_client(world, id, row);
     if (client->server == 0) {
-        client->server = bouncer_pool(world, id)->lists[SERVER_IDLE].first;
-        bouncer_server_move(world, id, client->server, SERVER_ACTIVE);
-        bouncer_server(world, id, client->server)->client = row;
+        client->server = pgbouncer_pool(world, id)->lists[SERVER_IDLE].first;
+        pgbouncer_server_move(world, id, client->server, SERVER_ACTIVE);
+        pgbouncer_server(world, id, client->server)->client = row;
     }
-    struct bouncer_server *server = bouncer_server(world, id, client->server);
-    bouncer_of(world, id)->transactions += server->asked == 0 && !server->in_transaction;
-    bouncer_of(world, id)->queries++;
+    struct pgbouncer_server *server = pgbouncer_server(world, id, client->server);
+    pgbouncer_of(world, id)->transactions += server->asked == 0 && !server->in_transaction;
+    pgbouncer_of(world, id)->queries++;
     server->asked++;
     if (!tcp_send(world, server->socket, id, question))
-        bouncer_server_close(world, id, client->server, SQL_FINE, "server conn crashed?");
+        pgbouncer_server_close(world, id, client->server, SQL_FINE, "server conn crashed?");
 }
 
 static void ask(struct world *world, uint32_t id, uint32_t row, const struct message *question)
 {
-    struct bouncer *bouncer = bouncer_of(world, id);
-    const struct bouncer_pool *pool = &bouncer->pool;
-    struct bouncer_client *client = bouncer_client(world, id, row);
+    struct pgbouncer *bouncer = pgbouncer_of(world, id);
+    const struct pgbouncer_pool *pool = &bouncer->pool;
+    struct pgbouncer_client *client = pgbouncer_client(world, id, row);
     if (client->server != 0 ||
         (pool->counts[SERVER_IDLE] != 0 && pool->waiting_count == 0 && !pool->paused)) {
         pass_on(world, id, row, question);
-    } else if (pool->login_failed && bouncer_connected(pool) == 0 && !pool->paused) {
+    } else if (pool->login_failed && pgbouncer_connected(pool) == 0 && !pool->paused) {
         bouncer->login_failures++;
-        bouncer_client_close(world, id, row, SQL_LOGIN_FAILING,
-                             "server login has been failing, try again later (server_login_retry)");
-        bouncer_server_launch(world, id);
+        pgbouncer_client_close(
+            world, id, row, SQL_LOGIN_FAILING,
+            "server login has been failing, try again later (server_login_retry)");
+        pgbouncer_server_launch(world, id);
     } else {
         client->question = *question;
         wait_begin(world, id, row);
@@ -163,26 +164,26 @@ static void ask(struct world *world, uint32_t id, uint32_t row, const struct mes
 /* A client that waits is not read. */
 static void client_read(struct world *world, uint32_t id, uint32_t row)
 {
-    const struct bouncer_client *client = bouncer_client(world, id, row);
+    const struct pgbouncer_client *client = pgbouncer_client(world, id, row);
     struct message message;
     while (client->socket != 0 && !client->waits &&
            tcp_receive(world, client->socket, id, &message)) {
         if (message.type == SQL_CANCEL)
             cancel(world, id, message.sql.key);
         else if (message.type == SQL_QUIT)
-            bouncer_client_close(world, id, row, SQL_FINE, NULL);
+            pgbouncer_client_close(world, id, row, SQL_FINE, NULL);
         else if (!client->welcomed)
             login_step(world, id, row, &message);
         else
             ask(world, id, row, &message);
     }
     if (client->socket != 0 && !client->waits && client->ended)
-        bouncer_client_close(world, id, row, SQL_FINE, "client unexpected eof");
+        pgbouncer_client_close(world, id, row, SQL_FINE, "client unexpected eof");
 }
 
-void bouncer_client_serve(struct world *world, uint32_t id, uint32_t row)
+void pgbouncer_client_serve(struct world *world, uint32_t id, uint32_t row)
 {
-    const struct bouncer_client *client = bouncer_client(world, id, row);
+    const struct pgbouncer_client *client = pgbouncer_client(world, id, row);
     wait_end(world, id, row);
     if (client->welcomed)
         pass_on(world, id, row, &client->question);
@@ -191,13 +192,13 @@ void bouncer_client_serve(struct world *world, uint32_t id, uint32_t row)
     client_read(world, id, row);
 }
 
-void bouncer_client_socket(struct world *world, uint32_t id, uint32_t row, enum socket_event what)
+void pgbouncer_client_socket(struct world *world, uint32_t id, uint32_t row, enum socket_event what)
 {
     if (what == SOCKET_RESET) {
-        bouncer_client_close(world, id, row, SQL_FINE, "client unexpected eof");
+        pgbouncer_client_close(world, id, row, SQL_FINE, "client unexpected eof");
         return;
     }
     if (what == SOCKET_CLOSED)
-        bouncer_client(world, id, row)->ended = 1;
+        pgbouncer_client(world, id, row)->ended = 1;
     client_read(world, id, row);
 }

@@ -4,38 +4,39 @@
 
 static struct row_links links_of(const struct world *world, uint32_t id)
 {
-    return ROW_LINKS(struct bouncer_server, links, bouncer_server(world, id, 1));
+    return ROW_LINKS(struct pgbouncer_server, links, pgbouncer_server(world, id, 1));
 }
 
 static void state_leave(struct world *world, uint32_t id, uint32_t row)
 {
-    struct bouncer_pool *pool = bouncer_pool(world, id);
-    uint8_t state = bouncer_server(world, id, row)->state;
+    struct pgbouncer_pool *pool = pgbouncer_pool(world, id);
+    uint8_t state = pgbouncer_server(world, id, row)->state;
     row_list_take_out(links_of(world, id), &pool->lists[state], row);
     pool->counts[state]--;
 }
 
-static void state_enter(struct world *world, uint32_t id, uint32_t row, enum bouncer_state state)
+static void state_enter(struct world *world, uint32_t id, uint32_t row, enum pgbouncer_state state)
 {
-    struct bouncer_pool *pool = bouncer_pool(world, id);
-    bouncer_server(world, id, row)->state = (uint8_t)state;
+    struct pgbouncer_pool *pool = pgbouncer_pool(world, id);
+    pgbouncer_server(world, id, row)->state = (uint8_t)state;
     row_list_put_first(links_of(world, id), &pool->lists[state], row);
     pool->counts[state]++;
 }
 
-void bouncer_server_move(struct world *world, uint32_t id, uint32_t row, enum bouncer_state state)
+void pgbouncer_server_move(struct world *world, uint32_t id, uint32_t row,
+                           enum pgbouncer_state state)
 {
     state_leave(world, id, row);
     state_enter(world, id, row, state);
 }
 
-void bouncer_server_close(struct world *world, uint32_t id, uint32_t row, enum sql_error error,
-                          const char *reason)
+void pgbouncer_server_close(struct world *world, uint32_t id, uint32_t row, enum sql_error error,
+                            const char *reason)
 {
-    struct bouncer_pool *pool = bouncer_pool(world, id);
-    const struct bouncer_server server = *bouncer_server(world, id, row);
+    struct pgbouncer_pool *pool = pgbouncer_pool(world, id);
+    const struct pgbouncer_server server = *pgbouncer_server(world, id, row);
     const struct message quit = sql_message(SQL_POSTGRES, SQL_QUIT);
-    bouncer_log_closing(world, id, 'S', row, reason);
+    pgbouncer_log_closing(world, id, 'S', row, reason);
     if (server.state == SERVER_LOGIN)
         pool->login_failed = 1;
     else
@@ -46,68 +47,68 @@ void bouncer_server_close(struct world *world, uint32_t id, uint32_t row, enum s
     rows_give(&world->region, &pool->servers, sizeof server, row);
     if (server.client == 0)
         return;
-    bouncer_client(world, id, server.client)->server = 0;
-    bouncer_client_close(world, id, server.client, error, reason);
+    pgbouncer_client(world, id, server.client)->server = 0;
+    pgbouncer_client_close(world, id, server.client, error, reason);
 }
 
 /* --- opening ---------------------------------------------------------------------------------- */
 
 static bool has_room(const struct world *world, uint32_t id)
 {
-    const struct bouncer_pool *pool = bouncer_pool(world, id);
-    uint64_t size = parameter_get(world, id, BOUNCER_POOL_SIZE);
-    uint64_t patience_ns = parameter_get(world, id, BOUNCER_RESERVE_TIMEOUT);
-    if (patience_ns != 0 && bouncer_longest_wait(world, id) >= patience_ns)
-        size += parameter_get(world, id, BOUNCER_RESERVE_SIZE);
-    return bouncer_connected(pool) < size;
+    const struct pgbouncer_pool *pool = pgbouncer_pool(world, id);
+    uint64_t size = parameter_get(world, id, PGBOUNCER_POOL_SIZE);
+    uint64_t patience_ns = parameter_get(world, id, PGBOUNCER_RESERVE_TIMEOUT);
+    if (patience_ns != 0 && pgbouncer_longest_wait(world, id) >= patience_ns)
+        size += parameter_get(world, id, PGBOUNCER_RESERVE_SIZE);
+    return pgbouncer_connected(pool) < size;
 }
 
-void bouncer_server_launch(struct world *world, uint32_t id)
+void pgbouncer_server_launch(struct world *world, uint32_t id)
 {
     static const struct tcp_options options = {.nodelay = true, .keepalive = true};
-    struct bouncer_pool *pool = bouncer_pool(world, id);
+    struct pgbouncer_pool *pool = pgbouncer_pool(world, id);
     if (pool->counts[SERVER_LOGIN] != 0 || !has_room(world, id) ||
         (pool->login_failed &&
-         world->now_ns - pool->connect_ns < parameter_get(world, id, BOUNCER_LOGIN_RETRY)))
+         world->now_ns - pool->connect_ns < parameter_get(world, id, PGBOUNCER_LOGIN_RETRY)))
         return;
-    const uint32_t named = component_find(world, parameter_text(world, id, BOUNCER_TO));
+    const uint32_t named = component_find(world, parameter_text(world, id, PGBOUNCER_TO));
     const uint32_t to = dns_resolve(world, id, named), before = pool->resolved;
     pool->resolved = to != named ? to : 0;
     if (before != 0 && before != to) /* PgBouncer closes its connections to the old address. */
-        bouncer_servers_retire(world, id);
+        pgbouncer_servers_retire(world, id);
     if (pool->counts[SERVER_LOGIN] != 0)
         return; /* Retiring them has already opened one for min_pool_size. */
-    uint32_t row = rows_take(&world->region, &pool->servers, sizeof(struct bouncer_server));
+    uint32_t row = rows_take(&world->region, &pool->servers, sizeof(struct pgbouncer_server));
     if (row == 0)
         return;
     uint32_t socket = connector_connect_with(world, id, to, &options);
     dns_connected(world, id, named, socket);
-    *bouncer_server(world, id, row) =
-        (struct bouncer_server){.socket = socket, .to = to, .connected_ns = world->now_ns};
+    *pgbouncer_server(world, id, row) =
+        (struct pgbouncer_server){.socket = socket, .to = to, .connected_ns = world->now_ns};
     state_enter(world, id, row, SERVER_LOGIN);
     pool->connect_ns = world->now_ns;
     if (socket != 0)
-        tcp_set_cookie(world, socket, id, (uint64_t)BOUNCER_SERVER << 32 | row);
+        tcp_set_cookie(world, socket, id, (uint64_t)PGBOUNCER_SERVER << 32 | row);
 }
 
 /* Clients that wait for the very first login get the database's own error. */
 static void login_refused(struct world *world, uint32_t id, uint32_t row, enum sql_error error)
 {
-    const struct bouncer_pool *pool = bouncer_pool(world, id);
+    const struct pgbouncer_pool *pool = pgbouncer_pool(world, id);
     char words[200];
     struct text text = TEXT(words);
     text_add(&text, "server login failed: ");
     sql_error_add(&text, world, SQL_POSTGRES, error, 0);
-    bouncer_log(world, id, 'S', row, words);
+    pgbouncer_log(world, id, 'S', row, words);
     while (!pool->welcome && pool->waiting.first != 0)
-        bouncer_client_close(world, id, pool->waiting.first, error, NULL);
-    bouncer_server_close(world, id, row, SQL_FINE, "login failed");
+        pgbouncer_client_close(world, id, pool->waiting.first, error, NULL);
+    pgbouncer_server_close(world, id, row, SQL_FINE, "login failed");
 }
 
 static void login_step(struct world *world, uint32_t id, uint32_t row, const struct message *answer)
 {
-    struct bouncer_pool *pool = bouncer_pool(world, id);
-    struct bouncer_server *server = bouncer_server(world, id, row);
+    struct pgbouncer_pool *pool = pgbouncer_pool(world, id);
+    struct pgbouncer_server *server = pgbouncer_server(world, id, row);
     enum sql_login login = sql_login_step(world, server->socket, id, answer);
     if (login == SQL_LOGIN_REFUSED)
         login_refused(world, id, row,
@@ -118,8 +119,8 @@ static void login_step(struct world *world, uint32_t id, uint32_t row, const str
     server->pid = (uint32_t)answer->sql.key;
     pool->login_failed = 0;
     pool->welcome = 1;
-    bouncer_server_move(world, id, row, SERVER_TESTED);
-    bouncer_server_release(world, id, row);
+    pgbouncer_server_move(world, id, row, SERVER_TESTED);
+    pgbouncer_server_release(world, id, row);
 }
 
 /* --- lending ---------------------------------------------------------------------------------- */
@@ -127,78 +128,78 @@ static void login_step(struct world *world, uint32_t id, uint32_t row, const str
 /* They are closed one by one, so that the whole pool does not go at once. */
 static bool retires(struct world *world, uint32_t id, uint32_t row)
 {
-    struct bouncer_pool *pool = bouncer_pool(world, id);
-    uint64_t lifetime_ns = parameter_get(world, id, BOUNCER_LIFETIME);
-    if (world->now_ns - bouncer_server(world, id, row)->connected_ns < lifetime_ns ||
+    struct pgbouncer_pool *pool = pgbouncer_pool(world, id);
+    uint64_t lifetime_ns = parameter_get(world, id, PGBOUNCER_LIFETIME);
+    if (world->now_ns - pgbouncer_server(world, id, row)->connected_ns < lifetime_ns ||
         world->now_ns - pool->retired_ns <
-            lifetime_ns / parameter_get(world, id, BOUNCER_POOL_SIZE))
+            lifetime_ns / parameter_get(world, id, PGBOUNCER_POOL_SIZE))
         return false;
     pool->retired_ns = world->now_ns;
     return true;
 }
 
-void bouncer_server_test(struct world *world, uint32_t id, uint32_t row, enum sql_type question)
+void pgbouncer_server_test(struct world *world, uint32_t id, uint32_t row, enum sql_type question)
 {
     const struct message message = sql_message(SQL_POSTGRES, question);
-    bouncer_server_move(world, id, row, SERVER_TESTED);
-    bouncer_server(world, id, row)->asked = 1;
-    if (!tcp_send(world, bouncer_server(world, id, row)->socket, id, &message))
-        bouncer_server_close(world, id, row, SQL_FINE, "test query failed");
+    pgbouncer_server_move(world, id, row, SERVER_TESTED);
+    pgbouncer_server(world, id, row)->asked = 1;
+    if (!tcp_send(world, pgbouncer_server(world, id, row)->socket, id, &message))
+        pgbouncer_server_close(world, id, row, SQL_FINE, "test query failed");
 }
 
 /* Only a session's end clears what a client left on the connection (server_reset_query). */
-void bouncer_server_release(struct world *world, uint32_t id, uint32_t row)
+void pgbouncer_server_release(struct world *world, uint32_t id, uint32_t row)
 {
-    struct bouncer_server *server = bouncer_server(world, id, row);
+    struct pgbouncer_server *server = pgbouncer_server(world, id, row);
     bool lent = server->state == SERVER_ACTIVE;
     if (server->client != 0)
-        bouncer_client(world, id, server->client)->server = 0;
+        pgbouncer_client(world, id, server->client)->server = 0;
     server->client = 0;
     if (lent && retires(world, id, row))
-        bouncer_server_close(world, id, row, SQL_FINE, "server lifetime over");
+        pgbouncer_server_close(world, id, row, SQL_FINE, "server lifetime over");
     else if (server->obsolete)
-        bouncer_server_close(world, id, row, SQL_FINE, "close_needed");
-    else if (lent && parameter_get(world, id, BOUNCER_POOL_MODE) == BOUNCER_SESSION)
-        bouncer_server_test(world, id, row, SQL_RESET);
+        pgbouncer_server_close(world, id, row, SQL_FINE, "close_needed");
+    else if (lent && parameter_get(world, id, PGBOUNCER_POOL_MODE) == PGBOUNCER_SESSION)
+        pgbouncer_server_test(world, id, row, SQL_RESET);
     else
-        bouncer_server_move(world, id, row, SERVER_IDLE);
+        pgbouncer_server_move(world, id, row, SERVER_IDLE);
 }
 
 static void answer_take(struct world *world, uint32_t id, uint32_t row,
                         const struct message *answer)
 {
-    struct bouncer_server *server = bouncer_server(world, id, row);
-    uint64_t mode = parameter_get(world, id, BOUNCER_POOL_MODE);
+    struct pgbouncer_server *server = pgbouncer_server(world, id, row);
+    uint64_t mode = parameter_get(world, id, PGBOUNCER_POOL_MODE);
     bool fatal = (answer->flags & SQL_FATAL) != 0;
     if (!fatal) {
         server->asked -= server->asked != 0;
         server->in_transaction = (answer->flags & SQL_IN_TRANSACTION) != 0;
     }
-    if (!fatal && server->in_transaction && mode == BOUNCER_STATEMENT) {
-        bouncer_server_close(world, id, row, SQL_STATEMENT_POOLING,
-                             "transaction blocks not allowed in statement pooling mode");
+    if (!fatal && server->in_transaction && mode == PGBOUNCER_STATEMENT) {
+        pgbouncer_server_close(world, id, row, SQL_STATEMENT_POOLING,
+                               "transaction blocks not allowed in statement pooling mode");
         return;
     }
     if (server->client != 0)
-        tcp_send(world, bouncer_client(world, id, server->client)->socket, id, answer);
+        tcp_send(world, pgbouncer_client(world, id, server->client)->socket, id, answer);
     if (fatal)
-        bouncer_server_close(world, id, row, SQL_FINE, "server conn crashed?");
+        pgbouncer_server_close(world, id, row, SQL_FINE, "server conn crashed?");
     else if (server->asked == 0 && !server->in_transaction &&
-             (server->client == 0 || mode != BOUNCER_SESSION))
-        bouncer_server_release(world, id, row);
+             (server->client == 0 || mode != PGBOUNCER_SESSION))
+        pgbouncer_server_release(world, id, row);
 }
 
-void bouncer_server_socket(struct world *world, uint32_t id, uint32_t row, enum socket_event what)
+void pgbouncer_server_socket(struct world *world, uint32_t id, uint32_t row, enum socket_event what)
 {
-    struct bouncer_server *server = bouncer_server(world, id, row);
+    struct pgbouncer_server *server = pgbouncer_server(world, id, row);
     struct message answer;
     if (what == SOCKET_CONNECTED) {
-        bouncer_log(world, id, 'S', row, "new connection to server");
+        pgbouncer_log(world, id, 'S', row, "new connection to server");
         sql_login_begin(world, server->socket, id);
     } else if (what == SOCKET_FAILED) {
-        bouncer_server_close(world, id, row, SQL_FINE, "connect failed");
+        pgbouncer_server_close(world, id, row, SQL_FINE, "connect failed");
     } else if (what == SOCKET_CLOSED || what == SOCKET_RESET) {
-        bouncer_server_close(world, id, row, SQL_FINE, "server conn crashed?");
+        pgbouncer_server_close(world, id, row, SQL_FINE, "server conn crashed?");
     }
     while (what == SOCKET_READABLE && server->socket != 0 &&
            tcp_receive(world, server->socket, id, &answer)) {
@@ -215,58 +216,58 @@ void bouncer_server_socket(struct world *world, uint32_t id, uint32_t row, enum 
 /* Why an unused connection goes now; NULL: it stays. */
 static const char *reason_to_go(struct world *world, uint32_t id, uint32_t row)
 {
-    const struct bouncer_pool *pool = bouncer_pool(world, id);
-    const struct bouncer_server *server = bouncer_server(world, id, row);
-    uint64_t timeout_ns = parameter_get(world, id, BOUNCER_IDLE_TIMEOUT);
+    const struct pgbouncer_pool *pool = pgbouncer_pool(world, id);
+    const struct pgbouncer_server *server = pgbouncer_server(world, id, row);
+    uint64_t timeout_ns = parameter_get(world, id, PGBOUNCER_IDLE_TIMEOUT);
     if (server->obsolete)
         return "database configuration changed";
     if (pool->paused)
         return "pause mode";
     if (timeout_ns != 0 && world->now_ns - server->heard_ns > timeout_ns &&
-        bouncer_connected(pool) > parameter_get(world, id, BOUNCER_MIN_POOL_SIZE))
+        pgbouncer_connected(pool) > parameter_get(world, id, PGBOUNCER_MIN_POOL_SIZE))
         return "server idle timeout";
     if (retires(world, id, row))
         return "server lifetime over";
-    return bouncer_connected(pool) > parameter_get(world, id, BOUNCER_POOL_SIZE) +
-                                         parameter_get(world, id, BOUNCER_RESERVE_SIZE)
+    return pgbouncer_connected(pool) > parameter_get(world, id, PGBOUNCER_POOL_SIZE) +
+                                           parameter_get(world, id, PGBOUNCER_RESERVE_SIZE)
                ? "too many servers in the pool"
                : NULL;
 }
 
-static void unused_tend(struct world *world, uint32_t id, enum bouncer_state state)
+static void unused_tend(struct world *world, uint32_t id, enum pgbouncer_state state)
 {
-    for (uint32_t row = bouncer_pool(world, id)->lists[state].last, next; row != 0; row = next) {
-        const struct bouncer_server *server = bouncer_server(world, id, row);
+    for (uint32_t row = pgbouncer_pool(world, id)->lists[state].last, next; row != 0; row = next) {
+        const struct pgbouncer_server *server = pgbouncer_server(world, id, row);
         const char *reason = reason_to_go(world, id, row);
         next = server->links[ROW_BEFORE];
         if (reason != NULL)
-            bouncer_server_close(world, id, row, SQL_FINE, reason);
+            pgbouncer_server_close(world, id, row, SQL_FINE, reason);
         else if (state == SERVER_IDLE &&
-                 world->now_ns - server->heard_ns > parameter_get(world, id, BOUNCER_CHECK_DELAY))
-            bouncer_server_move(world, id, row, SERVER_USED);
+                 world->now_ns - server->heard_ns > parameter_get(world, id, PGBOUNCER_CHECK_DELAY))
+            pgbouncer_server_move(world, id, row, SERVER_USED);
     }
 }
 
-void bouncer_servers_tend(struct world *world, uint32_t id)
+void pgbouncer_servers_tend(struct world *world, uint32_t id)
 {
-    const struct bouncer_pool *pool = bouncer_pool(world, id);
-    uint64_t timeout_ns = parameter_get(world, id, BOUNCER_CONNECT_TIMEOUT);
+    const struct pgbouncer_pool *pool = pgbouncer_pool(world, id);
+    uint64_t timeout_ns = parameter_get(world, id, PGBOUNCER_CONNECT_TIMEOUT);
     uint32_t opening = pool->lists[SERVER_LOGIN].first;
     unused_tend(world, id, SERVER_USED);
     unused_tend(world, id, SERVER_IDLE);
     if (opening != 0 && timeout_ns != 0 && world->now_ns - pool->connect_ns > timeout_ns)
-        bouncer_server_close(world, id, opening, SQL_FINE, "connect timeout");
+        pgbouncer_server_close(world, id, opening, SQL_FINE, "connect timeout");
     if (!pool->paused && pool->client_count != 0 &&
-        bouncer_connected(pool) < parameter_get(world, id, BOUNCER_MIN_POOL_SIZE))
-        bouncer_server_launch(world, id);
+        pgbouncer_connected(pool) < parameter_get(world, id, PGBOUNCER_MIN_POOL_SIZE))
+        pgbouncer_server_launch(world, id);
 }
 
-void bouncer_servers_retire(struct world *world, uint32_t id)
+void pgbouncer_servers_retire(struct world *world, uint32_t id)
 {
-    const struct bouncer_pool *pool = bouncer_pool(world, id);
+    const struct pgbouncer_pool *pool = pgbouncer_pool(world, id);
     for (unsigned state = 0; state < SERVER_STATES; state++)
         for (uint32_t row = pool->lists[state].first; row != 0;
-             row = bouncer_server(world, id, row)->links[ROW_AFTER])
-            bouncer_server(world, id, row)->obsolete = 1;
-    bouncer_servers_tend(world, id);
+             row = pgbouncer_server(world, id, row)->links[ROW_AFTER])
+            pgbouncer_server(world, id, row)->obsolete = 1;
+    pgbouncer_servers_tend(world, id);
 }

@@ -55,7 +55,7 @@ enum pool_op { POOL_SELECT, POOL_INSERT, POOL_UPDATE, POOL_TRANSFER, POOL_VALIDA
 
 /* All pools of a part.  The counters outlive its process. */
 struct pools {
-    struct cures cures; /* first: cures_of */
+    struct mitigations cures; /* first: mitigations_of */
     uint64_t active, idle, pending;
     uint64_t timeouts, sql_errors, deadlocks, lock_timeouts, stale;
     uint64_t connected, connects, connect_failures;

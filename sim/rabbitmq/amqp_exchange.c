@@ -85,7 +85,8 @@ bool exchange_hear(struct world *world, uint32_t id, struct exchange_link *link,
     struct message heard;
     while (link->on.socket != 0 && tcp_receive(world, link->on.socket, id, &heard)) {
         link->received_ns = world->now_ns;
-        news->word = (struct exchange_word){heard.amqp.key, heard.amqp.body_bytes, post_of(&heard)};
+        news->word =
+            (struct exchange_word){heard.amqp.key, heard.amqp.body_bytes, bus_message_of(&heard)};
         switch ((enum amqp_type)heard.type) {
         case AMQP_HEARTBEAT:
             break;
@@ -136,6 +137,6 @@ bool exchange_publish(struct world *world, uint32_t id, const struct exchange_li
                               .type = AMQP_PUBLISH,
                               .flags = AMQP_FANOUT,
                               .amqp = {.key = word->id, .body_bytes = word->bytes}};
-    post_carry(&publish, word->post);
+    bus_message_carry(&publish, word->post);
     return link->state == EXCHANGE_OPEN && tcp_send(world, link->on.socket, id, &publish);
 }

@@ -429,7 +429,7 @@ const struct kind broker_kind = {
     .tell = broker_tell,
     .tells = "rabbitmqctl list_queues|rabbitmqctl cluster_status|rabbitmqctl stop_app|"
              "rabbitmqctl start_app|rabbitmqctl force_boot",
-    .keeps = &track_keeper,
+    .keeps = &message_tracking_keeper,
     .list_destroyed = broker_list_destroyed_messages,
     .payloads = channels_payloads,
     .over_time = broker_over_time,

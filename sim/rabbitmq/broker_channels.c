@@ -73,7 +73,7 @@ COLD static void channel_gone(struct world *world, uint32_t id, uint32_t channel
 {
     struct broker *b = broker_of(world, id);
     struct channel *c = channel_at(world, b, channel);
-    track_over(world, c->socket, TRACK_TO_BROKER);
+    message_tracking_over(world, c->socket, MESSAGE_TRACKING_TO_BROKER);
     queue_take_back(world, id, channel);
     exclusive_end(world, id, channel);
     held_drop(world, c);
@@ -120,7 +120,8 @@ void channels_forget(struct world *world, uint32_t id)
         held_drop(world, channel_at(world, b, i));
         vector_clear(&world->region, &channel_at(world, b, i)->unacked_counts);
         if (channel_at(world, b, i)->socket != 0)
-            track_over(world, channel_at(world, b, i)->socket, TRACK_TO_BROKER);
+            message_tracking_over(world, channel_at(world, b, i)->socket,
+                                  MESSAGE_TRACKING_TO_BROKER);
     }
     vector_clear(&world->region, &b->channels);
     vector_clear(&world->region, &b->returns);
@@ -152,8 +153,8 @@ bool channels_deliver(struct world *world, uint32_t id, uint32_t socket, uint32_
         .amqp = {e->key, e->write, e->body_bytes, (uint64_t)e->consumer << 32 | entry}};
     if (!tcp_send(world, socket, id, &deliver))
         return false;
-    track_copy(world, e->write);
-    track_put(world, socket, TRACK_TO_WORKER, e->write);
+    message_tracking_copy(world, e->write);
+    message_tracking_put(world, socket, MESSAGE_TRACKING_TO_WORKER, e->write);
     trace(world, id, TRACE_HANDED_OUT, e->write, tcp_peer(world, socket, id));
     return true;
 }
@@ -276,7 +277,8 @@ static void publish(struct world *world, uint32_t id, uint32_t channel, const st
         exclusive_publish(world, id, channel, what);
         return;
     }
-    bool tracked = track_take(world, c->socket, TRACK_TO_BROKER, what->amqp.write);
+    bool tracked =
+        message_tracking_take(world, c->socket, MESSAGE_TRACKING_TO_BROKER, what->amqp.write);
     if (raft_is(world, id))
         raft_publish(world, id, channel, what, tracked);
     else if (remote_is(world, id))

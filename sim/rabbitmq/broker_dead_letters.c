@@ -28,9 +28,9 @@ static void letter_lose(struct world *world, uint32_t id, uint32_t entry, enum l
     const uint64_t write = entry_at(world, b, entry)->write;
     b->dropped++;
     trace(world, id, TRACE_QUEUE_DROPPED, write, trace_lost(0, (unsigned)cause, 0));
-    track_copy(world, write); /* so that the loss is noted under its cause */
+    message_tracking_copy(world, write); /* so that the loss is noted under its cause */
     queue_settle(world, id, entry);
-    track_drop(world, write, cause);
+    message_tracking_drop(world, write, cause);
 }
 
 /* False: the kernel has no room. */
@@ -47,9 +47,9 @@ static bool letter_write(struct world *world, uint32_t id, uint32_t entry, uint3
     if (!tcp_send(world, b->letters_socket, id, &letter))
         return false;
     trace(world, id, TRACE_DEAD_LETTER, write, target);
-    track_copy(world, write);
+    message_tracking_copy(world, write);
     queue_settle(world, id, entry);
-    track_put(world, b->letters_socket, TRACK_TO_BROKER, write);
+    message_tracking_put(world, b->letters_socket, MESSAGE_TRACKING_TO_BROKER, write);
     return true;
 }
 
@@ -69,8 +69,8 @@ static void letters_connect(struct world *world, uint32_t id, uint32_t target)
     b->letters_socket = connector_connect(world, id, target);
     if (b->letters_socket == 0)
         return;
-    track_open(world, b->letters_socket);
-    track_lose_as(world, b->letters_socket, TRACK_TO_BROKER, LOST_LETTER);
+    message_tracking_open(world, b->letters_socket);
+    message_tracking_lose_as(world, b->letters_socket, MESSAGE_TRACKING_TO_BROKER, LOST_LETTER);
 }
 
 void letters_write(struct world *world, uint32_t id)
@@ -146,7 +146,7 @@ void letters_lose(struct world *world, uint32_t id, enum ledger_cause cause)
     while (b->letters.first != 0) {
         uint32_t entry = b->letters.first;
         row_list_take_out(entry_links(world, b), &b->letters, entry);
-        track_drop(world, entry_at(world, b, entry)->write, cause);
+        message_tracking_drop(world, entry_at(world, b, entry)->write, cause);
         queue_free(world, b, entry);
     }
     b->letters_socket = 0;

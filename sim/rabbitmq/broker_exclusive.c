@@ -36,7 +36,7 @@ static struct message delivery_of(const struct copy *copy)
                                .type = AMQP_DELIVER,
                                .flags = AMQP_FANOUT,
                                .amqp = {.key = copy->word, .body_bytes = copy->body_bytes}};
-    post_carry(&delivery, copy->post);
+    bus_message_carry(&delivery, copy->post);
     return delivery;
 }
 
@@ -49,7 +49,7 @@ static void copy_pop(struct world *world, struct broker *b, struct channel *c)
     b->copy_posts -= post != 0;
     rows_give(&world->region, &b->copies, sizeof(struct copy), copy);
     if (post != 0)
-        post_drop(world, post);
+        bus_message_drop(world, post);
 }
 
 void exclusive_write(struct world *world, uint32_t id, uint32_t channel)
@@ -72,10 +72,10 @@ static void copy_put(struct world *world, uint32_t id, uint32_t channel, const s
         return; /* the region is full: the world stops */
     *copy_at(world, b, copy) = (struct copy){.body_bytes = (uint32_t)what->amqp.body_bytes,
                                              .word = what->amqp.key,
-                                             .post = post_of(what)};
-    if (post_of(what) != 0)
-        post_hold(world, post_of(what));
-    b->copy_posts += post_of(what) != 0;
+                                             .post = bus_message_of(what)};
+    if (bus_message_of(what) != 0)
+        bus_message_hold(world, bus_message_of(what));
+    b->copy_posts += bus_message_of(what) != 0;
     row_queue_push(copy_links(world, b), &channel_at(world, b, channel)->copies, copy);
     b->copy_bytes += queue_message_bytes(what->amqp.body_bytes);
     b->copy_count++;
@@ -133,7 +133,7 @@ void exclusive_end(struct world *world, uint32_t id, uint32_t channel)
     struct broker *b = broker_of(world, id);
     struct channel *c = channel_at(world, b, channel);
     while (c->copies.first != 0) {
-        post_fails(world, copy_at(world, b, c->copies.first)->post, MISSED_BUS);
+        bus_message_fails(world, copy_at(world, b, c->copies.first)->post, MISSED_BUS);
         copy_pop(world, b, c);
     }
     c->bound = 0;

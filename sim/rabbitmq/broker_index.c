@@ -277,7 +277,7 @@ static uint32_t settled_return(struct world *world, uint32_t id, uint32_t limit)
             queue_free(world, b, entry);
             continue;
         }
-        track_copy(world, e->write);
+        message_tracking_copy(world, e->write);
         e->acked = 0;
         queue_put(world, b, entry, &hint);
         count++;
@@ -298,7 +298,7 @@ static uint32_t ready_sift(struct world *world, uint32_t id, uint32_t limit,
         if (e->published != 0 && e->published <= limit)
             continue;
         queue_pull(world, b, entry);
-        track_drop(world, e->write, cause);
+        message_tracking_drop(world, e->write, cause);
         queue_free(world, b, entry);
         lost++;
     }
@@ -319,7 +319,7 @@ static uint32_t mail_sift(struct world *world, uint32_t id, enum ledger_cause ca
             continue;
         }
         if (e->tracked != 0)
-            track_drop(world, e->write, cause);
+            message_tracking_drop(world, e->write, cause);
         lost += e->tracked;
         queue_free(world, b, entry);
     }

@@ -170,7 +170,7 @@ void queue_settle(struct world *world, uint32_t id, uint32_t entry)
     e->state = ENTRY_SETTLED;
     e->channel = 0;
     queue_count_memory(world, id, e);
-    track_drop(world, e->write, LOST_WORKER);
+    message_tracking_drop(world, e->write, LOST_WORKER);
     if (!index_acked(world, id, e)) {
         queue_free(world, b, entry);
         return;
@@ -191,9 +191,9 @@ COLD static void entry_discard(struct world *world, uint32_t id, uint32_t entry,
     b->dropped++;
     trace(world, id, TRACE_QUEUE_DROPPED, write, trace_lost(0, (unsigned)cause, 0));
     /* holds a copy, so that the loss is noted under `cause`, not LOST_WORKER */
-    track_copy(world, write);
+    message_tracking_copy(world, write);
     queue_settle(world, id, entry);
-    track_drop(world, write, cause);
+    message_tracking_drop(world, write, cause);
 }
 
 /* The first one leaves without a consumer. */
@@ -238,7 +238,7 @@ COLD static void reject(struct world *world, uint32_t id, uint32_t entry)
     if (e->tracked != 0) {
         b->dropped++;
         trace(world, id, TRACE_QUEUE_DROPPED, e->write, trace_lost(0, LOST_LENGTH, 0));
-        track_drop(world, e->write, LOST_LENGTH);
+        message_tracking_drop(world, e->write, LOST_LENGTH);
     }
     queue_free(world, b, entry);
 }
@@ -256,7 +256,7 @@ static void take_in(struct world *world, uint32_t id, uint32_t entry)
         return;
     }
     if (e->tracked == 0)
-        track_publish(world, id, e->write);
+        message_tracking_publish(world, id, e->write);
     e->tracked = 1;
     e->since_ns = world->now_ns;
     e->place = ++b->places;

@@ -32,7 +32,7 @@ static uint32_t way_open(struct world *world, uint32_t id, const struct message 
     uint32_t socket = root == id ? 0 : connector_connect(world, id, root); /* it may be removed */
     if (socket == 0)
         return 0;
-    track_open(world, socket);
+    message_tracking_open(world, socket);
     tcp_send(world, socket, id, first);
     return socket;
 }
@@ -45,7 +45,7 @@ void remote_way_over(struct world *world, uint32_t id, uint32_t socket)
     for (uint32_t i = 1; b != NULL && i <= b->channels.count; i++)
         if (channel_at(world, b, i)->socket == socket)
             return; /* it reads what comes, and says so when it ends */
-    track_over(world, socket, TRACK_TO_BROKER);
+    message_tracking_over(world, socket, MESSAGE_TRACKING_TO_BROKER);
 }
 
 static void answer(struct world *world, uint32_t id, const struct message *heard)
@@ -83,8 +83,8 @@ static void throw_away(struct world *world, uint32_t id, const struct confirm *t
 {
     struct broker *b = broker_of(world, id);
     if (!tracked)
-        track_publish(world, raft_root(world, id), what->amqp.write);
-    track_drop(world, what->amqp.write, LOST_UNROUTED);
+        message_tracking_publish(world, raft_root(world, id), what->amqp.write);
+    message_tracking_drop(world, what->amqp.write, LOST_UNROUTED);
     b->dropped++;
     trace(world, id, TRACE_QUEUE_DROPPED, what->amqp.write, trace_lost(0, LOST_UNROUTED, 0));
     if (to->channel != 0)
@@ -114,7 +114,7 @@ void remote_publish(struct world *world, uint32_t id, uint32_t channel, const st
     on.flags |= asks ? 0 : AMQP_NO_ACK;
     tcp_send(world, b->home, id, &on);
     if (tracked)
-        track_put(world, b->home, TRACK_TO_BROKER, what->amqp.write);
+        message_tracking_put(world, b->home, MESSAGE_TRACKING_TO_BROKER, what->amqp.write);
     b->starved = !tcp_writable(world, b->home, id); /* then no publisher is read */
 }
 
@@ -189,9 +189,9 @@ void remote_pass(struct world *world, uint32_t id, uint32_t channel)
             turn_away(world, id, channel);
         if (what.type != AMQP_DELIVER)
             continue;
-        track_take(world, c->relay, TRACK_TO_WORKER, what.amqp.write);
+        message_tracking_take(world, c->relay, MESSAGE_TRACKING_TO_WORKER, what.amqp.write);
         tcp_send(world, c->socket, id, &what);
-        track_put(world, c->socket, TRACK_TO_WORKER, what.amqp.write);
+        message_tracking_put(world, c->socket, MESSAGE_TRACKING_TO_WORKER, what.amqp.write);
     }
 }
 
@@ -200,7 +200,7 @@ void remote_leave(struct world *world, uint32_t id, uint32_t channel)
     struct channel *c = channel_at(world, broker_of(world, id), channel);
     if (c->relay == 0)
         return;
-    track_over(world, c->relay, TRACK_TO_WORKER);
+    message_tracking_over(world, c->relay, MESSAGE_TRACKING_TO_WORKER);
     tcp_close(world, c->relay, id);
     c->relay = 0;
 }
@@ -218,7 +218,7 @@ static bool relay_socket(struct world *world, uint32_t id, uint32_t channel, enu
         break;
     case SOCKET_FAILED:
     case SOCKET_RESET:
-        track_over(world, c->relay, TRACK_TO_WORKER);
+        message_tracking_over(world, c->relay, MESSAGE_TRACKING_TO_WORKER);
         c->relay = 0;
         turn_away(world, id, channel);
         break;
@@ -262,7 +262,8 @@ void remote_forget(struct world *world, uint32_t id)
     struct broker *b = broker_of(world, id);
     for (uint32_t i = 1; i <= b->channels.count; i++)
         if (channel_at(world, b, i)->relay != 0)
-            track_over(world, channel_at(world, b, i)->relay, TRACK_TO_WORKER);
+            message_tracking_over(world, channel_at(world, b, i)->relay,
+                                  MESSAGE_TRACKING_TO_WORKER);
     rows_clear(&world->region, &b->passed, sizeof(struct passed));
     b->home = 0;
 }

@@ -16,11 +16,11 @@ struct destroyed_copies {
 
 void count_destroyed_message_copy(struct destroyed_copies *copies, uint64_t write)
 {
-    unsigned state = track_keeper.fate(copies->world, copies->member, write).state;
+    unsigned state = message_tracking_keeper.fate(copies->world, copies->member, write).state;
     if (state != WRITE_THERE && state != WRITE_AWAY)
         return;
     uint32_t away;
-    uint32_t all = track_copies(copies->world, write, &away);
+    uint32_t all = message_tracking_copies(copies->world, write, &away);
     if (write_counter_count_copy_of_write(&copies->counter, write, all == 1) == all)
         loss_scan_record_missing_write(copies->scan, write, LOST_DISK);
 }

@@ -33,7 +33,7 @@ struct transit {
     uint32_t write;
 };
 
-struct track_root {
+struct message_tracking_root {
     uint64_t first; /* write of the first row */
     struct vector rows;
     struct vector wires; /* by socket, one for each way */
@@ -46,38 +46,38 @@ struct track_root {
     struct vector groups; /* struct vector of uint64_t: a bit for each write that the group did */
 };
 
-static struct track_root *root_of(const struct world *world)
+static struct message_tracking_root *root_of(const struct world *world)
 {
     return world->messages.count == 0 ? NULL : arena_at(&world->region, world->messages.at);
 }
 
 static struct tracked *row_of(const struct world *world, uint64_t write)
 {
-    const struct track_root *root = root_of(world);
+    const struct message_tracking_root *root = root_of(world);
     if (root == NULL || write - root->first >= root->rows.count)
         return NULL;
     return (struct tracked *)arena_at(&world->region, root->rows.at) + (write - root->first);
 }
 
-static struct track_root *root_need(struct world *world)
+static struct message_tracking_root *root_need(struct world *world)
 {
-    struct track_root *root = root_of(world);
+    struct message_tracking_root *root = root_of(world);
     return root != NULL ? root : vector_push(&world->region, &world->messages, sizeof *root);
 }
 
-struct vector *track_commands(const struct world *world)
+struct vector *message_tracking_commands(const struct world *world)
 {
     return &root_of(world)->commands;
 }
 
-struct vector *track_commands_need(struct world *world)
+struct vector *message_tracking_commands_need(struct world *world)
 {
-    struct track_root *root = root_need(world);
+    struct message_tracking_root *root = root_need(world);
     return root == NULL ? NULL : &root->commands;
 }
 
 /* An earlier write than the first may come late: then the rows move up. */
-COLD static void rows_begin(struct world *world, struct track_root *root, uint64_t write)
+COLD static void rows_begin(struct world *world, struct message_tracking_root *root, uint64_t write)
 {
     struct vector before = root->rows;
     uint64_t first = root->first;
@@ -93,7 +93,7 @@ COLD static void rows_begin(struct world *world, struct track_root *root, uint64
 
 static struct tracked *row_need(struct world *world, uint64_t write)
 {
-    struct track_root *root = root_need(world);
+    struct message_tracking_root *root = root_need(world);
     if (root == NULL)
         return NULL;
     if (root->first == 0)
@@ -129,7 +129,7 @@ static inline void change(struct world *world, uint64_t write, const struct trac
         events_changed(world, write, is.state != WRITE_GONE && is.state != WRITE_UNKNOWN, false);
 }
 
-void track_publish(struct world *world, uint32_t broker, uint64_t write)
+void message_tracking_publish(struct world *world, uint32_t broker, uint64_t write)
 {
     struct tracked *row = row_need(world, write);
     if (row == NULL)
@@ -147,7 +147,7 @@ void track_publish(struct world *world, uint32_t broker, uint64_t write)
     change(world, write, row, was);
 }
 
-void track_copy(struct world *world, uint64_t write)
+void message_tracking_copy(struct world *world, uint64_t write)
 {
     struct tracked *row = row_of(world, write);
     if (row == NULL)
@@ -161,7 +161,7 @@ void track_copy(struct world *world, uint64_t write)
     change(world, write, row, was);
 }
 
-void track_drop(struct world *world, uint64_t write, enum ledger_cause cause)
+void message_tracking_drop(struct world *world, uint64_t write, enum ledger_cause cause)
 {
     struct tracked *row = row_of(world, write);
     if (row == NULL || row->copies == 0)
@@ -178,17 +178,17 @@ void track_drop(struct world *world, uint64_t write, enum ledger_cause cause)
     change(world, write, row, was);
 }
 
-void track_append(struct world *world, uint32_t log, uint64_t write, bool again)
+void message_tracking_append(struct world *world, uint32_t log, uint64_t write, bool again)
 {
     const struct tracked *row = row_of(world, write);
     if (row == NULL || row->member == 0 || again)
-        track_publish(world, log, write);
+        message_tracking_publish(world, log, write);
     else
-        track_copy(world, write);
+        message_tracking_copy(world, write);
 }
 
-void track_replica(struct world *world, uint64_t write, int copies, int away,
-                   enum ledger_cause cause)
+void message_tracking_replica(struct world *world, uint64_t write, int copies, int away,
+                              enum ledger_cause cause)
 {
     struct tracked *row = row_of(world, write);
     if (row == NULL)
@@ -203,14 +203,14 @@ void track_replica(struct world *world, uint64_t write, int copies, int away,
     change(world, write, row, was);
 }
 
-uint32_t track_copies(const struct world *world, uint64_t write, uint32_t *away)
+uint32_t message_tracking_copies(const struct world *world, uint64_t write, uint32_t *away)
 {
     const struct tracked *row = row_of(world, write);
     *away = row == NULL ? 0 : row->away;
     return row == NULL ? 0 : row->copies;
 }
 
-uint64_t track_waits_since(const struct world *world, uint64_t write)
+uint64_t message_tracking_waits_since(const struct world *world, uint64_t write)
 {
     const struct tracked *row = row_of(world, write);
     return row == NULL || row->done != 0 || row->copies == 0 ? TIME_NEVER : row->since_ns;
@@ -218,13 +218,14 @@ uint64_t track_waits_since(const struct world *world, uint64_t write)
 
 /* --- done, and in which order ----------------------------------------------------------------- */
 
-static struct order *order_at(const struct world *world, const struct track_root *root, uint32_t i)
+static struct order *order_at(const struct world *world, const struct message_tracking_root *root,
+                              uint32_t i)
 {
     return (struct order *)arena_at(&world->region, root->orders) + i;
 }
 
 /* The key's row, or the free one where it belongs. */
-static struct order *order_find(const struct world *world, const struct track_root *root,
+static struct order *order_find(const struct world *world, const struct message_tracking_root *root,
                                 uint64_t key, uint32_t group)
 {
     uint64_t mix = (key ^ (uint64_t)group << 20) * 0x9e3779b97f4a7c15ull;
@@ -236,9 +237,9 @@ static struct order *order_find(const struct world *world, const struct track_ro
     return order;
 }
 
-COLD static bool orders_grow(struct world *world, struct track_root *root)
+COLD static bool orders_grow(struct world *world, struct message_tracking_root *root)
 {
-    const struct track_root old = *root;
+    const struct message_tracking_root old = *root;
     root->order_limit = old.order_limit == 0 ? ORDERS_FIRST : 2 * old.order_limit;
     root->orders = arena_take(&world->region, root->order_limit * sizeof(struct order));
     if (root->orders == 0) {
@@ -258,7 +259,7 @@ COLD static bool orders_grow(struct world *world, struct track_root *root)
 /* Was a later one of the same key done before? */
 static bool is_late(struct world *world, uint64_t write, uint64_t key, uint32_t group)
 {
-    struct track_root *root = root_of(world);
+    struct message_tracking_root *root = root_of(world);
     if (2 * root->order_count >= root->order_limit && !orders_grow(world, root))
         return false;
     uint64_t id = (uint64_t)ledger_writer(world, write) << 40 | key;
@@ -275,7 +276,7 @@ static bool is_late(struct world *world, uint64_t write, uint64_t key, uint32_t 
 /* False: the group did it before. */
 static bool group_notes(struct world *world, uint32_t group, uint64_t write)
 {
-    struct track_root *root = root_of(world);
+    struct message_tracking_root *root = root_of(world);
     while (root->groups.count < group)
         if (vector_push(&world->region, &root->groups, sizeof(struct vector)) == NULL)
             return true;
@@ -290,9 +291,9 @@ static bool group_notes(struct world *world, uint32_t group, uint64_t write)
     return first;
 }
 
-bool track_is_done_in(const struct world *world, uint32_t group, uint64_t write)
+bool message_tracking_is_done_in(const struct world *world, uint32_t group, uint64_t write)
 {
-    const struct track_root *root = root_of(world);
+    const struct message_tracking_root *root = root_of(world);
     if (root == NULL || group - 1 >= root->groups.count)
         return false;
     const struct vector *bits = vector_at(&world->region, &root->groups, group - 1);
@@ -301,7 +302,8 @@ bool track_is_done_in(const struct world *world, uint32_t group, uint64_t write)
     return word != NULL && (*word >> write % 64 & 1) != 0;
 }
 
-bool track_done_in(struct world *world, uint32_t group, uint64_t write, uint64_t key, bool keyed)
+bool message_tracking_done_in(struct world *world, uint32_t group, uint64_t write, uint64_t key,
+                              bool keyed)
 {
     struct tracked *row = row_of(world, write);
     if (row == NULL)
@@ -325,7 +327,7 @@ bool track_done_in(struct world *world, uint32_t group, uint64_t write, uint64_t
     return true;
 }
 
-bool track_done(struct world *world, uint64_t write, uint64_t key, bool keyed)
+bool message_tracking_done(struct world *world, uint64_t write, uint64_t key, bool keyed)
 {
     struct tracked *row = row_of(world, write);
     if (row == NULL)
@@ -342,10 +344,11 @@ bool track_done(struct world *world, uint64_t write, uint64_t key, bool keyed)
 
 /* --- on the way ------------------------------------------------------------------------------- */
 
-static struct wire *wire_of(const struct world *world, uint32_t socket, enum track_way way)
+static struct wire *wire_of(const struct world *world, uint32_t socket,
+                            enum message_tracking_way way)
 {
-    const struct track_root *root = root_of(world);
-    uint32_t i = socket * TRACK_WAYS + (uint32_t)way;
+    const struct message_tracking_root *root = root_of(world);
+    uint32_t i = socket * MESSAGE_TRACKING_WAYS + (uint32_t)way;
     return root == NULL || i >= root->wires.count
                ? NULL
                : vector_at_sized(&world->region, &root->wires, i, sizeof(struct wire));
@@ -361,32 +364,35 @@ static struct transit *transit_at(const struct world *world, uint32_t row)
     return (struct transit *)arena_at(&world->region, root_of(world)->transits.at) + (row - 1);
 }
 
-void track_open(struct world *world, uint32_t socket)
+void message_tracking_open(struct world *world, uint32_t socket)
 {
-    struct track_root *root = root_need(world);
-    while (root != NULL && root->wires.count < (socket + 1) * TRACK_WAYS)
+    struct message_tracking_root *root = root_need(world);
+    while (root != NULL && root->wires.count < (socket + 1) * MESSAGE_TRACKING_WAYS)
         if (vector_push(&world->region, &root->wires, sizeof(struct wire)) == NULL)
             return;
-    for (enum track_way way = TRACK_TO_BROKER; root != NULL && way < TRACK_WAYS; way++) {
+    for (enum message_tracking_way way = MESSAGE_TRACKING_TO_BROKER;
+         root != NULL && way < MESSAGE_TRACKING_WAYS; way++) {
         wire_of(world, socket, way)->over = 0;
         wire_of(world, socket, way)->cause = LOST_SOCKET;
     }
 }
 
-void track_lose_as(struct world *world, uint32_t socket, enum track_way way,
-                   enum ledger_cause cause)
+void message_tracking_lose_as(struct world *world, uint32_t socket, enum message_tracking_way way,
+                              enum ledger_cause cause)
 {
     struct wire *wire = wire_of(world, socket, way);
     if (wire != NULL)
         wire->cause = cause;
 }
 
-void track_put(struct world *world, uint32_t socket, enum track_way way, uint64_t write)
+void message_tracking_put(struct world *world, uint32_t socket, enum message_tracking_way way,
+                          uint64_t write)
 {
     struct wire *wire = wire_of(world, socket, way);
-    struct track_root *root = root_of(world);
+    struct message_tracking_root *root = root_of(world);
     if (wire == NULL || wire->over != 0) {
-        track_drop(world, write, wire == NULL ? LOST_SOCKET : (enum ledger_cause)wire->cause);
+        message_tracking_drop(world, write,
+                              wire == NULL ? LOST_SOCKET : (enum ledger_cause)wire->cause);
         return;
     }
     uint32_t row = root->free;
@@ -402,7 +408,7 @@ void track_put(struct world *world, uint32_t socket, enum track_way way, uint64_
 
 static uint32_t wire_pop(struct world *world, struct wire *wire)
 {
-    struct track_root *root = root_of(world);
+    struct message_tracking_root *root = root_of(world);
     uint32_t row = row_queue_pop(transit_links(world), &wire->queue);
     struct transit *transit = transit_at(world, row);
     uint32_t write = transit->write;
@@ -411,26 +417,27 @@ static uint32_t wire_pop(struct world *world, struct wire *wire)
     return write;
 }
 
-bool track_take(struct world *world, uint32_t socket, enum track_way way, uint64_t write)
+bool message_tracking_take(struct world *world, uint32_t socket, enum message_tracking_way way,
+                           uint64_t write)
 {
     struct wire *wire = wire_of(world, socket, way);
     if (wire == NULL || wire->queue.first == 0 ||
         transit_at(world, wire->queue.first)->write != write)
         return false;
     wire_pop(world, wire);
-    if (world->table_events != 0 && way == TRACK_TO_BROKER)
+    if (world->table_events != 0 && way == MESSAGE_TRACKING_TO_BROKER)
         events_changed(world, write, true, true);
     return true;
 }
 
-void track_over(struct world *world, uint32_t socket, enum track_way way)
+void message_tracking_over(struct world *world, uint32_t socket, enum message_tracking_way way)
 {
     struct wire *wire = wire_of(world, socket, way);
     if (wire == NULL)
         return;
     wire->over = 1;
     while (wire->queue.first != 0)
-        track_drop(world, wire_pop(world, wire), (enum ledger_cause)wire->cause);
+        message_tracking_drop(world, wire_pop(world, wire), (enum ledger_cause)wire->cause);
 }
 
 /* --- what the ledger asks --------------------------------------------------------------------- */
@@ -473,7 +480,7 @@ static bool keeper_takes_writes(const struct world *world, uint32_t id)
 /* What workers did, by who wrote it, is what the rows say. */
 static bool keeper_check(const struct world *world, uint32_t member, struct text *why)
 {
-    const struct track_root *root = root_of(world);
+    const struct message_tracking_root *root = root_of(world);
     struct ledger_work counted = {0};
     for (uint32_t i = 0; root != NULL && i < root->rows.count; i++) {
         const struct tracked *row = vector_at(&world->region, &root->rows, i);
@@ -486,7 +493,7 @@ static bool keeper_check(const struct world *world, uint32_t member, struct text
            !ledger_differs(why, "messages: done twice", counted.twice, kept.twice);
 }
 
-const struct ledger_keeper track_keeper = {
+const struct ledger_keeper message_tracking_keeper = {
     .fate = keeper_fate,
     .acked = keeper_acked,
     .gone_ns = keeper_gone_ns,

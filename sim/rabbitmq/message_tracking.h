@@ -13,51 +13,58 @@
 
 /* A broker has it, or will read it from its socket: one more copy.  It counts as taken by the first
  * one that took it. */
-void track_publish(struct world *world, uint32_t broker, uint64_t write);
-void track_copy(struct world *world, uint64_t write); /* and one more */
-void track_drop(struct world *world, uint64_t write, enum ledger_cause cause);
+void message_tracking_publish(struct world *world, uint32_t broker, uint64_t write);
+void message_tracking_copy(struct world *world, uint64_t write); /* and one more */
+void message_tracking_drop(struct world *world, uint64_t write, enum ledger_cause cause);
 
 /* The leader of a log's partition has appended it; again: though its log had it already. */
-void track_append(struct world *world, uint32_t log, uint64_t write, bool again);
+void message_tracking_append(struct world *world, uint32_t log, uint64_t write, bool again);
 /* So many copies more or fewer, and so many of them whose holder does not answer for them: logs
  * that only follow, or stand on a broker that is down. */
-void track_replica(struct world *world, uint64_t write, int copies, int away,
-                   enum ledger_cause cause);
+void message_tracking_replica(struct world *world, uint64_t write, int copies, int away,
+                              enum ledger_cause cause);
 
 /* How many there are, and how many of them are away (tests). */
-uint32_t track_copies(const struct world *world, uint64_t write, uint32_t *away);
+uint32_t message_tracking_copies(const struct world *world, uint64_t write, uint32_t *away);
 
 /* When a broker took it first; TIME_NEVER: it is done, or gone. */
-uint64_t track_waits_since(const struct world *world, uint64_t write);
+uint64_t message_tracking_waits_since(const struct world *world, uint64_t write);
 
 /* A worker has done it; false: it was done before.  Of those with the same key the order counts. */
-bool track_done(struct world *world, uint64_t write, uint64_t key, bool keyed);
+bool message_tracking_done(struct world *world, uint64_t write, uint64_t key, bool keyed);
 /* The same in one of the groups that each read all of a log; groups count from 1. */
-bool track_done_in(struct world *world, uint32_t group, uint64_t write, uint64_t key, bool keyed);
+bool message_tracking_done_in(struct world *world, uint32_t group, uint64_t write, uint64_t key,
+                              bool keyed);
 
 /* --- on the way --------------------------------------------------------------------------------
  */
 
-enum track_way { TRACK_TO_BROKER, TRACK_TO_WORKER, TRACK_WAYS };
+enum message_tracking_way {
+    MESSAGE_TRACKING_TO_BROKER,
+    MESSAGE_TRACKING_TO_WORKER,
+    MESSAGE_TRACKING_WAYS
+};
 
 /* The connection is new: both of its ends read. */
-void track_open(struct world *world, uint32_t socket);
+void message_tracking_open(struct world *world, uint32_t socket);
 /* What the connection takes along when it breaks is lost by this cause, not by LOST_SOCKET. */
-void track_lose_as(struct world *world, uint32_t socket, enum track_way way,
-                   enum ledger_cause cause);
+void message_tracking_lose_as(struct world *world, uint32_t socket, enum message_tracking_way way,
+                              enum ledger_cause cause);
 /* A copy was written to the socket.  Where the other end does not read any more, it is lost. */
-void track_put(struct world *world, uint32_t socket, enum track_way way, uint64_t write);
+void message_tracking_put(struct world *world, uint32_t socket, enum message_tracking_way way,
+                          uint64_t write);
 /* The other end has read it; false: it was not put in here. */
-bool track_take(struct world *world, uint32_t socket, enum track_way way, uint64_t write);
+bool message_tracking_take(struct world *world, uint32_t socket, enum message_tracking_way way,
+                           uint64_t write);
 /* The reading end is gone: messages still in the socket are lost. */
-void track_over(struct world *world, uint32_t socket, enum track_way way);
+void message_tracking_over(struct world *world, uint32_t socket, enum message_tracking_way way);
 
 /* Returns whether the consumer group has processed the write. */
-bool track_is_done_in(const struct world *world, uint32_t group, uint64_t write);
+bool message_tracking_is_done_in(const struct world *world, uint32_t group, uint64_t write);
 
 /* The commands of all quorum queues (sim/rabbitmq/raft.h): shared, as what was said is. */
-struct vector *track_commands(const struct world *world);
-struct vector *track_commands_need(struct world *world); /* NULL: the region is full */
+struct vector *message_tracking_commands(const struct world *world);
+struct vector *message_tracking_commands_need(struct world *world); /* NULL: the region is full */
 
 /* Counts one copy of a message on a destroyed disk (`list_destroyed` of struct kind). */
 void count_destroyed_message_copy(struct destroyed_copies *copies, uint64_t write);
@@ -65,6 +72,6 @@ void count_destroyed_message_copy(struct destroyed_copies *copies, uint64_t writ
 void find_messages_with_all_copies_destroyed(const struct world *world, uint32_t member,
                                              struct loss_scan *scan);
 
-extern const struct ledger_keeper track_keeper;
+extern const struct ledger_keeper message_tracking_keeper;
 
 #endif

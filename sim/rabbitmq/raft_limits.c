@@ -50,7 +50,7 @@ static void letter_send(struct world *world, uint32_t id, const struct entry *de
                        .body_bytes = dead->body_bytes,
                        .flags = dead->flags | AMQP_PERSISTENT,
                        .tag = raft_command(world, (uint32_t)dead->tag)->tag};
-    track_copy(world, dead->write);
+    message_tracking_copy(world, dead->write);
     letters_send(world, id, letter, cause);
 }
 
@@ -143,7 +143,7 @@ bool raft_refuses(struct world *world, uint32_t id, uint32_t channel, const stru
     b->dropped += tracked;
     if (tracked) {
         trace(world, id, TRACE_QUEUE_DROPPED, what->amqp.write, trace_lost(0, LOST_LENGTH, 0));
-        track_drop(world, what->amqp.write, LOST_LENGTH);
+        message_tracking_drop(world, what->amqp.write, LOST_LENGTH);
     }
     return true;
 }

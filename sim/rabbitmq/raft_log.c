@@ -17,12 +17,12 @@
 /* Row 0 is no command: it heads the list of free rows by `write`, and counts what was born. */
 struct raft_command *raft_command(const struct world *world, uint32_t command)
 {
-    return vector_at(&world->region, track_commands(world), command);
+    return vector_at(&world->region, message_tracking_commands(world), command);
 }
 
 uint32_t raft_command_new(struct world *world, const struct raft_command *like)
 {
-    struct vector *commands = track_commands_need(world);
+    struct vector *commands = message_tracking_commands_need(world);
     if (commands == NULL ||
         (commands->count == 0 && vector_push(&world->region, commands, sizeof *like) == NULL))
         return 0;
@@ -40,7 +40,7 @@ uint32_t raft_command_new(struct world *world, const struct raft_command *like)
 
 bool raft_command_lives(const struct world *world, uint32_t command, uint32_t born)
 {
-    return command != 0 && command < track_commands(world)->count &&
+    return command != 0 && command < message_tracking_commands(world)->count &&
            raft_command(world, command)->refs != 0 && raft_command(world, command)->born == born;
 }
 
@@ -51,7 +51,7 @@ void raft_unref(struct world *world, uint32_t command, enum ledger_cause cause)
     if (--c->refs != 0)
         return;
     if (c->op == RAFT_ENQUEUE && c->settled == 0)
-        track_drop(world, c->write, cause);
+        message_tracking_drop(world, c->write, cause);
     *c = (struct raft_command){.write = raft_command(world, 0)->write};
     raft_command(world, 0)->write = command;
 }

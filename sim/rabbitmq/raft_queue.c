@@ -40,7 +40,7 @@ void raft_publish(struct world *world, uint32_t id, uint32_t channel, const stru
                                          .asks = (c->flags & CHANNEL_CONFIRMS) != 0 &&
                                                  (what->flags & AMQP_NO_ACK) == 0};
     if (!tracked)
-        track_publish(world, raft_root(world, id), what->amqp.write);
+        message_tracking_publish(world, raft_root(world, id), what->amqp.write);
     raft_propose(world, id, &enqueue);
 }
 
@@ -110,7 +110,7 @@ void raft_finish(struct world *world, uint32_t id, uint32_t entry, enum ledger_c
     uint32_t command = (uint32_t)e->tag;
     if (raft_command(world, command)->settled == 0) {
         raft_command(world, command)->settled = 1;
-        track_drop(world, e->write, cause);
+        message_tracking_drop(world, e->write, cause);
         if (cause == LOST_WORKER)
             trace(world, id, TRACE_QUEUE_ACKED, e->write, 0);
     }

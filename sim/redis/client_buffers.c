@@ -4,7 +4,7 @@
 #include "sim/engine/hot.h"
 #include "sim/net/resp.h"
 
-COLD bool letters_grow(struct world *world, struct letters *letters)
+COLD bool client_buffers_grow(struct world *world, struct client_buffers *letters)
 {
     uint32_t limit = letters->limit == 0 ? 4 : letters->limit * 2;
     ref at = arena_grow(&world->region, letters->at, letters->limit * sizeof(struct letter),
@@ -16,14 +16,14 @@ COLD bool letters_grow(struct world *world, struct letters *letters)
     return true;
 }
 
-void letters_clear(struct world *world, struct letters *letters)
+void client_buffers_clear(struct world *world, struct client_buffers *letters)
 {
     for (uint32_t i = 0; i < letters->count; i++)
         letter_take(world, letters, i);
     letters->count = 0;
 }
 
-uint64_t letters_payloads(const struct world *world, const struct letters *letters)
+uint64_t client_buffers_payloads(const struct world *world, const struct client_buffers *letters)
 {
     uint64_t count = 0;
     for (uint32_t i = 0; i < letters->count; i++)
@@ -31,7 +31,7 @@ uint64_t letters_payloads(const struct world *world, const struct letters *lette
     return count;
 }
 
-void letters_forget(struct world *world, struct letters *letters, uint32_t connection)
+void client_buffers_forget(struct world *world, struct client_buffers *letters, uint32_t connection)
 {
     for (uint32_t i = 0; i < letters->count; i++) {
         struct letter *letter = letter_at(world, letters, i);

@@ -14,23 +14,23 @@ struct letter {
     struct message message;
 };
 
-struct letters {
+struct client_buffers {
     ref at;
     uint32_t count, limit;
     uint32_t unused;
 };
 
-static inline struct letter *letter_at(const struct world *world, const struct letters *letters,
-                                       uint32_t i)
+static inline struct letter *letter_at(const struct world *world,
+                                       const struct client_buffers *letters, uint32_t i)
 {
     return (struct letter *)arena_at(&world->region, letters->at) + i;
 }
-bool letters_grow(struct world *world, struct letters *letters);
+bool client_buffers_grow(struct world *world, struct client_buffers *letters);
 /* Puts a message aside with its payload; false: the region is full. */
-static inline bool letter_push(struct world *world, struct letters *letters, uint32_t connection,
-                               bool link, const struct message *message)
+static inline bool letter_push(struct world *world, struct client_buffers *letters,
+                               uint32_t connection, bool link, const struct message *message)
 {
-    if (letters->count == letters->limit && !letters_grow(world, letters))
+    if (letters->count == letters->limit && !client_buffers_grow(world, letters))
         return false;
     struct letter *letter = letter_at(world, letters, letters->count++);
     letter->connection = connection;
@@ -41,7 +41,8 @@ static inline bool letter_push(struct world *world, struct letters *letters, uin
     return true;
 }
 /* The message is done with at the end of this event; its row stays. */
-static inline struct letter letter_take(struct world *world, struct letters *letters, uint32_t i)
+static inline struct letter letter_take(struct world *world, struct client_buffers *letters,
+                                        uint32_t i)
 {
     struct letter *letter = letter_at(world, letters, i);
     const struct letter taken = *letter;
@@ -51,9 +52,10 @@ static inline struct letter letter_take(struct world *world, struct letters *let
     }
     return taken;
 }
-void letters_clear(struct world *world, struct letters *letters);
+void client_buffers_clear(struct world *world, struct client_buffers *letters);
 /* The connection is closed: its messages stay without it. */
-void letters_forget(struct world *world, struct letters *letters, uint32_t connection);
-uint64_t letters_payloads(const struct world *world, const struct letters *letters);
+void client_buffers_forget(struct world *world, struct client_buffers *letters,
+                           uint32_t connection);
+uint64_t client_buffers_payloads(const struct world *world, const struct client_buffers *letters);
 
 #endif

@@ -86,7 +86,7 @@ void client_remove(struct world *world, uint32_t id, uint32_t connection)
     struct store_client *client = client_find(world, id, connection);
     if (client == NULL)
         return;
-    visitor_close(world, id, connection);
+    redis_client_close(world, id, connection);
     client_output(world, id, connection, -(int64_t)client->output);
     uint64_t place = tcp_cookie(world, connection, id) >> COOKIE_PLACE_SHIFT;
     struct store_client *last = client_at(world, store, store->clients.count - 1);
@@ -146,9 +146,9 @@ void client_limit_check(struct world *world, uint32_t id, uint32_t connection)
         return;
     struct output_limit limits[OUTPUT_CLASSES];
     output_limits_read(parameter_text(world, id, STORE_OUTPUT_BUFFER_LIMIT), limits);
-    const struct visitor *visitor = visitor_of(world, id, connection);
+    const struct redis_client_state *visitor = redis_client_state_of(world, id, connection);
     bool listens = pubsub_is_subscriber(world, id, connection) ||
-                   (visitor != NULL && visitor_listens(visitor));
+                   (visitor != NULL && redis_client_listens(visitor));
     const struct output_limit *limit = &limits[listens ? OUTPUT_PUBSUB : OUTPUT_NORMAL];
     if (!output_over(world, limit, beyond_own(client->output), &client->soft_s))
         return;

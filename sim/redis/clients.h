@@ -11,8 +11,9 @@ struct store_client {
     uint32_t connection;
     uint32_t number; /* id= of CLIENT LIST: counts the connections of a process */
     uint32_t since_s, heard_s;
-    uint32_t last;   /* enum resp_type: the last command */
-    ref visitor;     /* struct visitor (sim/redis/commands/client_state.h); 0: a simulated client */
+    uint32_t last; /* enum resp_type: the last command */
+    ref visitor;   /* struct redis_client_state (sim/redis/commands/client_state.h); 0: a simulated
+                      client */
     uint64_t output; /* bytes that its socket did not take yet */
     uint64_t soft_s; /* + 1: since when they are over the soft limit */
 };

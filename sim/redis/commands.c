@@ -188,7 +188,8 @@ static bool elsewhere(struct world *world, uint32_t id, uint32_t connection,
                                  : slot_of_number(request->command.key),
              to = 0;
     enum resp_type why = cluster_refuses(world, id, slot, reads, false, &to);
-    const struct visitor *visitor = why == RESP_MOVED ? visitor_of(world, id, connection) : NULL;
+    const struct redis_client_state *visitor =
+        why == RESP_MOVED ? redis_client_state_of(world, id, connection) : NULL;
     if (visitor != NULL && visitor->reads_only != 0)
         why = cluster_refuses(world, id, slot, reads, true, &to);
     if (why == RESP_OK)

@@ -19,7 +19,7 @@
 
 uint64_t loop_output(const struct world *world, uint32_t id, uint32_t connection)
 {
-    const struct letters *outbox = &store_at(world, id)->outbox;
+    const struct client_buffers *outbox = &store_at(world, id)->outbox;
     uint64_t bytes = 0;
     for (uint32_t i = 0; i < outbox->count; i++) {
         const struct letter *letter = letter_at(world, outbox, i);
@@ -31,8 +31,9 @@ uint64_t loop_output(const struct world *world, uint32_t id, uint32_t connection
 uint64_t loop_payloads(const struct world *world, uint32_t id)
 {
     const struct store *store = store_at(world, id);
-    return letters_payloads(world, &store->inbox) + letters_payloads(world, &store->outbox) +
-           letters_payloads(world, &store->held) + store->pubsub.payloads;
+    return client_buffers_payloads(world, &store->inbox) +
+           client_buffers_payloads(world, &store->outbox) +
+           client_buffers_payloads(world, &store->held) + store->pubsub.payloads;
 }
 
 /* --- turns ------------------------------------------------------------------------------------ */
@@ -111,8 +112,8 @@ static COLD bool last_send(struct world *world, uint32_t id, const struct letter
 }
 
 /* Redis writes a client's output buffer at once, so the answers to a pipeline share segments.  The
- * tag of an answer says that its request came in one (GUEST_PIPES). */
-static bool is_written_with_next(const struct world *world, const struct letters *outbox,
+ * tag of an answer says that its request came in one (EXTERNAL_APP_PIPES). */
+static bool is_written_with_next(const struct world *world, const struct client_buffers *outbox,
                                  uint32_t i)
 {
     const struct letter *letter = letter_at(world, outbox, i);
@@ -151,8 +152,8 @@ void loop_send_outbox(struct world *world, uint32_t id)
 HOT void outbox_push(struct world *world, uint32_t id, uint32_t connection,
                      const struct message *answer)
 {
-    const struct visitor *visitor =
-        answer->type == RESP_ANSWER ? visitor_of(world, id, connection) : NULL;
+    const struct redis_client_state *visitor =
+        answer->type == RESP_ANSWER ? redis_client_state_of(world, id, connection) : NULL;
     bool last = visitor != NULL && visitor->closes != 0;
     if (!letter_push(world, &store_at(world, id)->outbox, connection, last, answer))
         return;
@@ -375,9 +376,9 @@ void loop_next(struct world *world, uint32_t id)
 void loop_clear(struct world *world, uint32_t id)
 {
     struct store *store = store_at(world, id);
-    letters_clear(world, &store->inbox);
-    letters_clear(world, &store->outbox);
-    letters_clear(world, &store->held);
+    client_buffers_clear(world, &store->inbox);
+    client_buffers_clear(world, &store->outbox);
+    client_buffers_clear(world, &store->held);
     vector_clear(&world->region, &store->ready);
     clients_clear(world, id);
     pubsub_clear(world, id);

@@ -59,9 +59,9 @@ void loop_forget(struct world *world, uint32_t id, uint32_t connection)
 {
     struct store *store = store_at(world, id);
     ready_forget(world, store, connection);
-    letters_forget(world, &store->inbox, connection);
-    letters_forget(world, &store->outbox, connection);
-    letters_forget(world, &store->held, connection);
+    client_buffers_forget(world, &store->inbox, connection);
+    client_buffers_forget(world, &store->outbox, connection);
+    client_buffers_forget(world, &store->held, connection);
 }
 
 void loop_closed(struct world *world, uint32_t id, uint32_t connection)

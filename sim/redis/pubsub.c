@@ -64,7 +64,7 @@ static void ring_trim(struct world *world, struct pubsub *pubsub)
         *message = (struct published){0};
         pubsub->payloads -= post != 0;
         if (post != 0)
-            post_drop(world, post);
+            bus_message_drop(world, post);
     }
 }
 
@@ -77,7 +77,7 @@ static void spread(struct world *world, uint32_t id, const struct published *mes
     *published_at(world, pubsub, pubsub->next++) = *message;
     pubsub->payloads += message->post != 0;
     if (message->post != 0)
-        post_hold(world, message->post);
+        bus_message_hold(world, message->post);
     store_at(world, id)->extra_ns += (uint64_t)count * DELIVERY_NS;
     for (uint32_t i = count; i-- > 0;) {
         uint32_t connection = subscriber_at(world, pubsub, i)->connection;
@@ -91,7 +91,7 @@ static void subscriber_fails(struct world *world, const struct pubsub *pubsub,
                              const struct subscriber *subscriber, enum missed why)
 {
     for (uint64_t i = subscriber->at; i < pubsub->next; i++)
-        post_fails(world, published_at(world, pubsub, i)->post, why);
+        bus_message_fails(world, published_at(world, pubsub, i)->post, why);
 }
 
 /* --- writing ---------------------------------------------------------------------------------- */
@@ -105,7 +105,7 @@ static void subscriber_write(struct world *world, uint32_t id, struct subscriber
     for (bool taken = true; taken && subscriber->at < pubsub->next;) {
         const struct published *next = published_at(world, pubsub, subscriber->at);
         struct message message = {.bytes = next->bytes, .type = RESP_PUSHED};
-        post_carry(&message, next->post);
+        bus_message_carry(&message, next->post);
         written += next->bytes;
         bool last = subscriber->at + 1 == pubsub->next || written >= WRITE_BYTES;
         taken = last ? tcp_send(world, subscriber->connection, id, &message)
@@ -217,7 +217,7 @@ static uint32_t servers_hear(struct world *world, uint32_t id, struct string cha
 
 void pubsub_room_words(struct world *world, ref post, struct string words[2])
 {
-    const struct post *p = post_at(world, post);
+    const struct bus_message *p = bus_message_at(world, post);
     struct message scratch = {0};
     char *name = payload_write(world, &scratch, ROOM_NAME_BYTES + p->body + 1);
     if (name == NULL)
@@ -234,7 +234,7 @@ void pubsub_room_words(struct world *world, ref post, struct string words[2])
 
 static uint32_t room_hear(struct world *world, uint32_t id, ref post)
 {
-    const struct post *p = post_at(world, post);
+    const struct bus_message *p = bus_message_at(world, post);
     uint32_t bytes = resp_request_bytes(RESP_PUSHED, p->room.first, p->body), count = 0;
     struct string words[2] = {{"", 0}, {"", 0}};
     if (store_at(world, id)->visitors.listeners != 0) {
@@ -249,9 +249,9 @@ uint32_t pubsub_hear(struct world *world, uint32_t id, ref post)
     struct string channel, words;
     if (post == 0)
         return 0;
-    if (!post_said(world, post, &channel, &words))
+    if (!bus_message_said(world, post, &channel, &words))
         return room_hear(world, id, post);
-    if (post_at(world, post)->shard != 0)
+    if (bus_message_at(world, post)->shard != 0)
         return shards_hear(world, id, channel, words);
     uint32_t bytes =
         PUSH_BYTES + (uint32_t)(resp_bulk_bytes(channel.bytes) + resp_bulk_bytes(words.bytes));
@@ -274,12 +274,12 @@ static uint32_t app_publish(struct world *world, uint32_t id, struct string chan
                             struct string words, bool shard)
 {
     const struct string said[] = {string_of(shard ? "SPUBLISH" : "PUBLISH"), channel, words};
-    ref post = post_new_said(world, channel, words);
+    ref post = bus_message_new_said(world, channel, words);
     if (post == 0)
         return 0;
-    post_at(world, post)->shard = shard;
+    bus_message_at(world, post)->shard = shard;
     uint32_t count = publish(world, id, post, words_said_bytes(said, 3));
-    post_drop(world, post);
+    bus_message_drop(world, post);
     return count;
 }
 
@@ -296,10 +296,10 @@ uint32_t pubsub_tell_shard(struct world *world, uint32_t id, struct string chann
 
 static struct message run_publish(struct world *world, uint32_t id, const struct message *request)
 {
-    ref post = post_of(request);
+    ref post = bus_message_of(request);
     uint32_t servers = store_at(world, id)->pubsub.subscribers.count;
     if (post != 0)
-        trace(world, id, TRACE_PUBLISHED, post_at(world, post)->number, servers);
+        trace(world, id, TRACE_PUBLISHED, bus_message_at(world, post)->number, servers);
     uint32_t count = publish(world, id, post, request->bytes);
     return (struct message){
         .bytes = 3 + resp_digits(count), .type = RESP_COUNT, .count = {.replicas = count}};

@@ -74,7 +74,7 @@ static bool is_slow(const struct world *world, uint32_t id, uint64_t ns)
 static struct string name_of(const struct world *world, uint32_t id, uint32_t connection,
                              uint32_t peer)
 {
-    const struct visitor *visitor = visitor_of(world, id, connection);
+    const struct redis_client_state *visitor = redis_client_state_of(world, id, connection);
     return visitor == NULL && peer != 0 ? string_of(component_at(world, peer)->name)
            : visitor == NULL || visitor->name_bytes == 0
                ? string_of("")

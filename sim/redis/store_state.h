@@ -212,7 +212,7 @@ struct store {
     uint64_t extra_ns;     /* CPU time of copied pages, for the next turn */
     struct vector ready;   /* u32: connections with messages */
     struct vector clients; /* struct store_client: connections that were accepted */
-    struct letters inbox, outbox;
+    struct client_buffers inbox, outbox;
     uint64_t commands, net_in, net_out, hits, misses, bytes_written; /* metrics */
     uint64_t dirty;
     uint64_t resident; /* bytes taken from the machine */
@@ -224,7 +224,7 @@ struct store {
     struct keyspace keys;
     struct aof aof;
     struct cow cow;
-    struct letters held; /* writes that wait while it shuts down */
+    struct client_buffers held; /* writes that wait while it shuts down */
     event_id cron;
     uint32_t pid, pids;
     uint32_t term;      /* SIGTERM waits for the next cron */

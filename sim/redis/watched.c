@@ -59,9 +59,11 @@ static void apps_hear(struct world *world, uint32_t id, const struct message *re
     struct text text = TEXT_CLEARED(words);
     if (store_at(world, id)->visitors.listeners == 0 || master == 0)
         return;
-    served_ip_add(&text, world, sentinel);
+    external_ports_ip_add(&text, world, sentinel);
     text_add_char(&text, ',');
-    text_add_u64(&text, served_port(world, sentinel) != 0 ? served_port(world, sentinel) : 26379);
+    text_add_u64(&text, external_ports_port(world, sentinel) != 0
+                            ? external_ports_port(world, sentinel)
+                            : 26379);
     text_add_char(&text, ',');
     repl_id_add(&text, request->hello.id);
     text_add_char(&text, ',');
@@ -69,10 +71,10 @@ static void apps_hear(struct world *world, uint32_t id, const struct message *re
     text_add_char(&text, ',');
     text_add(&text, component_at(world, master)->name);
     text_add_char(&text, ',');
-    served_ip_add(&text, world, master);
+    external_ports_ip_add(&text, world, master);
     text_add_char(&text, ',');
-    text_add_u64(&text, served_port(world, master) != 0 ? served_port(world, master)
-                                                        : store_port(world, master));
+    text_add_u64(&text, external_ports_port(world, master) != 0 ? external_ports_port(world, master)
+                                                                : store_port(world, master));
     text_add_char(&text, ',');
     text_add_u64(&text, request->hello.config_epoch);
     channels_hear(world, id, channel, (struct string){words, (uint32_t)text.used});

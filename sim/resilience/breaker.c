@@ -19,9 +19,10 @@ static void window_empty(struct world *world, struct breaker *b)
 static bool window_fit(struct world *world, uint32_t id, struct breaker *b)
 {
     bool half = b->state == BREAKER_HALF_OPEN;
-    uint32_t size = (uint32_t)cure_get(world, id, half ? CURE_HALF_OPEN_CALLS : CURE_WINDOW_SIZE);
-    uint32_t by_time = !half && cure_get(world, id, CURE_WINDOW_TYPE) != 0;
-    b->minimum = cure_get(world, id, CURE_MINIMUM_CALLS);
+    uint32_t size =
+        (uint32_t)cure_get(world, id, half ? MITIGATION_HALF_OPEN_CALLS : MITIGATION_WINDOW_SIZE);
+    uint32_t by_time = !half && cure_get(world, id, MITIGATION_WINDOW_TYPE) != 0;
+    b->minimum = cure_get(world, id, MITIGATION_MINIMUM_CALLS);
     if (!by_time && b->minimum > size)
         b->minimum = size;
     if (b->size == size && b->by_time == by_time)
@@ -67,7 +68,7 @@ static void window_add(struct world *world, struct breaker *b, bool failed, bool
 
 static uint64_t open_until(const struct world *world, uint32_t id, const struct breaker *b)
 {
-    return b->since_ns + cure_get(world, id, CURE_OPEN_WAIT) * MS_NS;
+    return b->since_ns + cure_get(world, id, MITIGATION_OPEN_WAIT) * MS_NS;
 }
 
 static void breaker_arm(struct world *world, uint32_t id, uint32_t gate)
@@ -75,11 +76,11 @@ static void breaker_arm(struct world *world, uint32_t id, uint32_t gate)
     struct breaker *b = &gate_at(world, id, gate)->breaker;
     const struct payload payload = {.u32 = {0, gate}};
     world_cancel_timer(world, &b->timer);
-    if (b->state != BREAKER_OPEN || cure_get(world, id, CURE_AUTOMATIC) == 0)
+    if (b->state != BREAKER_OPEN || cure_get(world, id, MITIGATION_AUTOMATIC) == 0)
         return;
     uint64_t at_ns = open_until(world, id, b);
     b->timer = world_at(world, at_ns > world->now_ns ? at_ns : world->now_ns, id,
-                        cures_of(world, id)->event, &payload);
+                        mitigations_of(world, id)->event, &payload);
 }
 
 /* An open one keeps the results that opened it. */
@@ -87,9 +88,9 @@ static void breaker_enter(struct world *world, uint32_t id, uint32_t gate, enum 
 {
     struct breaker *b = &gate_at(world, id, gate)->breaker;
     if (b->state == BREAKER_OPEN)
-        cures_of(world, id)->open_ns += world->now_ns - b->since_ns;
+        mitigations_of(world, id)->open_ns += world->now_ns - b->since_ns;
     if (state == BREAKER_OPEN) {
-        cures_of(world, id)->opened++;
+        mitigations_of(world, id)->opened++;
     } else {
         window_empty(world, b);
         b->not_permitted = 0;
@@ -120,7 +121,8 @@ bool breaker_permits(struct world *world, uint32_t id, uint32_t gate)
         breaker_turn(world, id, gate, BREAKER_HALF_OPEN);
     if (b->state == BREAKER_CLOSED)
         return true;
-    if (b->state == BREAKER_HALF_OPEN && b->permits < cure_get(world, id, CURE_HALF_OPEN_CALLS)) {
+    if (b->state == BREAKER_HALF_OPEN &&
+        b->permits < cure_get(world, id, MITIGATION_HALF_OPEN_CALLS)) {
         b->permits++;
         return true;
     }
@@ -130,21 +132,21 @@ bool breaker_permits(struct world *world, uint32_t id, uint32_t gate)
 
 static bool reaches(uint64_t count, uint64_t of, uint64_t share)
 {
-    return count * CURE_ALL >= of * share;
+    return count * MITIGATION_ALL >= of * share;
 }
 
 /* A result counts in the state that it finds, whenever its call began. */
 void breaker_record(struct world *world, uint32_t id, uint32_t gate, bool failed, uint64_t took_ns)
 {
     struct breaker *b = &gate_at(world, id, gate)->breaker;
-    if (cure_get(world, id, CURE_BREAKER) == 0 ||
+    if (cure_get(world, id, MITIGATION_BREAKER) == 0 ||
         (b->state == BREAKER_OPEN ? b->size == 0 : !window_fit(world, id, b)))
         return;
-    window_add(world, b, failed, took_ns > cure_get(world, id, CURE_SLOW_DURATION) * MS_NS);
+    window_add(world, b, failed, took_ns > cure_get(world, id, MITIGATION_SLOW_DURATION) * MS_NS);
     if (b->state == BREAKER_OPEN || b->sum.calls < b->minimum)
         return;
-    if (reaches(b->sum.failed, b->sum.calls, cure_get(world, id, CURE_FAILURE_RATE)) ||
-        reaches(b->sum.slow, b->sum.calls, cure_get(world, id, CURE_SLOW_RATE)))
+    if (reaches(b->sum.failed, b->sum.calls, cure_get(world, id, MITIGATION_FAILURE_RATE)) ||
+        reaches(b->sum.slow, b->sum.calls, cure_get(world, id, MITIGATION_SLOW_RATE)))
         breaker_turn(world, id, gate, BREAKER_OPEN);
     else if (b->state == BREAKER_HALF_OPEN)
         breaker_turn(world, id, gate, BREAKER_CLOSED);
@@ -160,10 +162,10 @@ void breaker_timer(struct world *world, uint32_t id, uint32_t gate)
 void breaker_changed(struct world *world, uint32_t id, uint32_t gate)
 {
     struct breaker *b = &gate_at(world, id, gate)->breaker;
-    if (cure_get(world, id, CURE_BREAKER) == 0)
+    if (cure_get(world, id, MITIGATION_BREAKER) == 0)
         breaker_forget(world, id, gate);
     else if (b->state == BREAKER_HALF_OPEN && b->size != 0 &&
-             b->size != cure_get(world, id, CURE_HALF_OPEN_CALLS))
+             b->size != cure_get(world, id, MITIGATION_HALF_OPEN_CALLS))
         breaker_enter(world, id, gate, BREAKER_HALF_OPEN); /* an empty window needs its permits */
     else
         breaker_arm(world, id, gate);
@@ -180,23 +182,23 @@ void breaker_forget(struct world *world, uint32_t id, uint32_t gate)
 static enum breaker_state cures_breaker_state(const struct world *world, uint32_t id)
 {
     uint32_t worst = BREAKER_CLOSED;
-    for (uint32_t gate = 1; gate <= cures_of(world, id)->gates.count; gate++)
+    for (uint32_t gate = 1; gate <= mitigations_of(world, id)->gates.count; gate++)
         if (gate_at(world, id, gate)->breaker.state > worst)
             worst = gate_at(world, id, gate)->breaker.state;
     return (enum breaker_state)worst;
 }
 
-bool cure_read_state(struct world *world, uint32_t id, struct value *value)
+bool mitigation_read_state(struct world *world, uint32_t id, struct value *value)
 {
     value->number = cures_breaker_state(world, id);
     text_add_lower(&TEXT(value->words), state_names[value->number]);
     return true;
 }
 
-bool cure_read_open_time(struct world *world, uint32_t id, struct value *value)
+bool mitigation_read_open_time(struct world *world, uint32_t id, struct value *value)
 {
-    uint64_t open_ns = cures_of(world, id)->open_ns;
-    for (uint32_t gate = 1; gate <= cures_of(world, id)->gates.count; gate++)
+    uint64_t open_ns = mitigations_of(world, id)->open_ns;
+    for (uint32_t gate = 1; gate <= mitigations_of(world, id)->gates.count; gate++)
         if (gate_at(world, id, gate)->breaker.state == BREAKER_OPEN)
             open_ns += world->now_ns - gate_at(world, id, gate)->breaker.since_ns;
     return metric_result(value, open_ns);
@@ -215,7 +217,7 @@ static int64_t rate_of(const struct breaker *b, uint64_t count)
 {
     if (b->sum.calls == 0 || b->sum.calls < b->minimum)
         return -(int64_t)PERCENT_ONE;
-    return (int64_t)(count * CURE_ALL / b->sum.calls);
+    return (int64_t)(count * MITIGATION_ALL / b->sum.calls);
 }
 
 static void details_add(struct text *text, const struct world *world, uint32_t id,
@@ -228,16 +230,19 @@ static void details_add(struct text *text, const struct world *world, uint32_t i
                                b->not_permitted};
     rate_add(text, "{\"failureRate\":\"", rate_of(b, b->sum.failed));
     rate_add(text, "\"slowCallRate\":\"", rate_of(b, b->sum.slow));
-    rate_add(text, "\"failureRateThreshold\":\"", (int64_t)cure_get(world, id, CURE_FAILURE_RATE));
-    rate_add(text, "\"slowCallRateThreshold\":\"", (int64_t)cure_get(world, id, CURE_SLOW_RATE));
+    rate_add(text, "\"failureRateThreshold\":\"",
+             (int64_t)cure_get(world, id, MITIGATION_FAILURE_RATE));
+    rate_add(text, "\"slowCallRateThreshold\":\"",
+             (int64_t)cure_get(world, id, MITIGATION_SLOW_RATE));
     for (unsigned i = 0; i < sizeof names / sizeof names[0]; i++)
         text_printf(text, "%s%" PRIu64, names[i], counts[i]);
     text_printf(text, ",\"state\":\"%s\"}", state_names[b->state]);
 }
 
-void cures_add_actuator(struct text *text, const struct world *world, uint32_t id)
+void mitigations_add_actuator(struct text *text, const struct world *world, uint32_t id)
 {
-    uint32_t count = cure_get(world, id, CURE_BREAKER) != 0 ? cures_of(world, id)->gates.count : 0;
+    uint32_t count =
+        cure_get(world, id, MITIGATION_BREAKER) != 0 ? mitigations_of(world, id)->gates.count : 0;
     text_add(text, "{\"circuitBreakers\":{");
     for (uint32_t gate = 1; gate <= count; gate++) {
         text_printf(text, "%s%s\":", gate == 1 ? "\"" : ",\"", gate_at(world, id, gate)->name);

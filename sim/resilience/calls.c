@@ -32,7 +32,7 @@ struct call {
 
 static struct call *call_at(const struct world *world, uint32_t id, uint32_t call)
 {
-    return vector_at_sized(&world->region, &cures_of(world, id)->calls, call - 1,
+    return vector_at_sized(&world->region, &mitigations_of(world, id)->calls, call - 1,
                            sizeof(struct call));
 }
 
@@ -52,11 +52,11 @@ static void call_go(struct world *world, uint32_t id, uint32_t call, enum phase 
     c->phase = (uint8_t)phase;
     c->is_ready = wait_ns == 0;
     if (wait_ns != 0)
-        c->timer = world_after(world, wait_ns, id, cures_of(world, id)->event, &payload);
+        c->timer = world_after(world, wait_ns, id, mitigations_of(world, id)->event, &payload);
     else if (phase == PHASE_DUE) /* an attempt that has begun comes before the next one */
-        row_list_put_last(links(world, id), &cures_of(world, id)->ready, call);
+        row_list_put_last(links(world, id), &mitigations_of(world, id)->ready, call);
     else
-        row_list_put_first(links(world, id), &cures_of(world, id)->ready, call);
+        row_list_put_first(links(world, id), &mitigations_of(world, id)->ready, call);
 }
 
 static void call_stop_waiting(struct world *world, uint32_t id, uint32_t call)
@@ -64,14 +64,14 @@ static void call_stop_waiting(struct world *world, uint32_t id, uint32_t call)
     struct call *c = call_at(world, id, call);
     world_cancel(world, c->timer);
     if (c->is_ready)
-        row_list_take_out(links(world, id), &cures_of(world, id)->ready, call);
+        row_list_take_out(links(world, id), &mitigations_of(world, id)->ready, call);
     else if (c->phase == PHASE_QUEUED)
         row_list_take_out(links(world, id), &gate_at(world, id, c->gate)->queue, call);
     c->timer = 0;
     c->is_ready = 0;
 }
 
-void cures_event(struct world *world, uint32_t id, const struct event *event)
+void mitigations_event(struct world *world, uint32_t id, const struct event *event)
 {
     uint32_t call = event->payload.u32[0];
     if (call == 0) {
@@ -87,7 +87,7 @@ void cures_event(struct world *world, uint32_t id, const struct event *event)
 void bulkhead_admit(struct world *world, uint32_t id, uint32_t gate)
 {
     struct gate *g = gate_at(world, id, gate);
-    while (g->queue.first != 0 && g->inside < cures_of(world, id)->rules.concurrent) {
+    while (g->queue.first != 0 && g->inside < mitigations_of(world, id)->rules.concurrent) {
         uint32_t call = g->queue.first;
         call_stop_waiting(world, id, call);
         g->inside++;
@@ -97,9 +97,9 @@ void bulkhead_admit(struct world *world, uint32_t id, uint32_t gate)
 
 /* --- beginning and end ------------------------------------------------------------------------ */
 
-uint32_t cure_gate(struct world *world, uint32_t id, const char *name)
+uint32_t mitigation_gate(struct world *world, uint32_t id, const char *name)
 {
-    struct cures *all = cures_of(world, id);
+    struct mitigations *all = mitigations_of(world, id);
     for (uint32_t gate = 1; gate <= all->gates.count; gate++)
         if (strncmp(gate_at(world, id, gate)->name, name, NAME_BYTES - 1) == 0)
             return gate;
@@ -110,9 +110,10 @@ uint32_t cure_gate(struct world *world, uint32_t id, const char *name)
     return all->gates.count;
 }
 
-uint32_t cure_call(struct world *world, uint32_t id, uint32_t gate, uint64_t caller, uint32_t tries)
+uint32_t mitigation_call(struct world *world, uint32_t id, uint32_t gate, uint64_t caller,
+                         uint32_t tries)
 {
-    struct cures *all = cures_of(world, id);
+    struct mitigations *all = mitigations_of(world, id);
     uint32_t call = all->free.first;
     if (gate == 0)
         return 0;
@@ -128,9 +129,10 @@ uint32_t cure_call(struct world *world, uint32_t id, uint32_t gate, uint64_t cal
     return call;
 }
 
-uint32_t cure_call_breaker_only(struct world *world, uint32_t id, uint32_t gate, uint64_t caller)
+uint32_t mitigation_call_breaker_only(struct world *world, uint32_t id, uint32_t gate,
+                                      uint64_t caller)
 {
-    uint32_t call = cure_call(world, id, gate, caller, 0);
+    uint32_t call = mitigation_call(world, id, gate, caller, 0);
     if (call != 0)
         call_at(world, id, call)->breaker_only = 1;
     return call;
@@ -158,28 +160,29 @@ static void attempt_leave(struct world *world, uint32_t id, uint32_t call)
     bulkhead_admit(world, id, c->gate);
 }
 
-void cure_drop(struct world *world, uint32_t id, uint32_t call)
+void mitigation_drop(struct world *world, uint32_t id, uint32_t call)
 {
     permit_release(world, id, call_at(world, id, call));
     attempt_leave(world, id, call);
-    row_list_put_first(links(world, id), &cures_of(world, id)->free, call);
+    row_list_put_first(links(world, id), &mitigations_of(world, id)->free, call);
 }
 
 /* The Retry around it all. */
-static enum cure_end call_failed(struct world *world, uint32_t id, uint32_t call, unsigned why)
+static enum mitigation_end call_failed(struct world *world, uint32_t id, uint32_t call,
+                                       unsigned why)
 {
-    struct cures *all = cures_of(world, id);
+    struct mitigations *all = mitigations_of(world, id);
     struct call *c = call_at(world, id, call);
     struct gate *g = gate_at(world, id, c->gate);
     bool wanted =
         !c->breaker_only && c->tries <= all->rules.retries && (all->rules.ignored >> why & 1) == 0;
     if (wanted && budget_withdraw(world, id, g)) {
-        uint64_t delay_ns = cure_retry_delay(world, id, &all->jitter, c->tries);
+        uint64_t delay_ns = mitigation_retry_delay(world, id, &all->jitter, c->tries);
         c->is_retry = 1;
         g->retrying++;
         call_go(world, id, call, PHASE_DUE,
                 c->begun_ns == world->now_ns && delay_ns < THROW_NS ? THROW_NS : delay_ns);
-        return CURE_RETRIED;
+        return MITIGATION_RETRIED;
     }
     bool half_open = why == REFUSED_BREAKER && g->breaker.state == BREAKER_HALF_OPEN;
     unsigned error = half_open ? GATE_HALF_OPEN_ERROR : why;
@@ -188,16 +191,17 @@ static enum cure_end call_failed(struct world *world, uint32_t id, uint32_t call
     if ((why >= REFUSED_BREAKER && why <= REFUSED_BUDGET) ||
         why == REFUSED_TIMED_OUT) /* the owner logs the others */
         gate_log_error(world, id, c->gate, error);
-    cure_drop(world, id, call);
-    return wanted ? CURE_WITHHELD : CURE_OVER;
+    mitigation_drop(world, id, call);
+    return wanted ? MITIGATION_WITHHELD : MITIGATION_OVER;
 }
 
 /* The breaker records every exception of a call that it has permitted. That includes those of the
  * rate limiter and the bulkhead, and a breaker's rejection of a call inside a transaction. */
-enum cure_end cure_answered(struct world *world, uint32_t id, uint32_t call, unsigned why)
+enum mitigation_end mitigation_answered(struct world *world, uint32_t id, uint32_t call,
+                                        unsigned why)
 {
     const struct call *c = call_at(world, id, call);
-    bool ignored = (cures_of(world, id)->rules.unrecorded >> why & 1) != 0;
+    bool ignored = (mitigations_of(world, id)->rules.unrecorded >> why & 1) != 0;
     bool rejected = why == REFUSED_BREAKER && c->phase == PHASE_DUE;
     if (ignored)
         permit_release(world, id, c);
@@ -207,8 +211,8 @@ enum cure_end cure_answered(struct world *world, uint32_t id, uint32_t call, uns
     budget_record(gate_at(world, id, c->gate), why != 0);
     if (why != 0)
         return call_failed(world, id, call, why);
-    cure_drop(world, id, call);
-    return CURE_OVER;
+    mitigation_drop(world, id, call);
+    return MITIGATION_OVER;
 }
 
 /* --- steps: each is true when it has something to tell the owner ------------------------------ */
@@ -218,8 +222,9 @@ static bool step_refuse(struct world *world, uint32_t id, struct cure_turn *turn
 {
     ++*counter;
     turn->why = why;
-    turn->step =
-        cure_answered(world, id, turn->call, why) == CURE_RETRIED ? CURE_AGAIN : CURE_FAILED;
+    turn->step = mitigation_answered(world, id, turn->call, why) == MITIGATION_RETRIED
+                     ? MITIGATION_AGAIN
+                     : MITIGATION_FAILED;
     return true;
 }
 
@@ -231,7 +236,8 @@ static bool step_begin(struct world *world, uint32_t id, struct cure_turn *turn)
     turn->tries = ++c->tries;
     c->begun_ns = world->now_ns;
     if (!breaker_permits(world, id, c->gate))
-        return step_refuse(world, id, turn, REFUSED_BREAKER, &cures_of(world, id)->not_permitted);
+        return step_refuse(world, id, turn, REFUSED_BREAKER,
+                           &mitigations_of(world, id)->not_permitted);
     c->is_trial = g->breaker.state == BREAKER_HALF_OPEN;
     bool passes = c->breaker_only || limiter_reserve(world, id, g, &wait_ns);
     call_go(world, id, turn->call, passes ? PHASE_PASSED : PHASE_LIMITED, wait_ns);
@@ -241,8 +247,8 @@ static bool step_begin(struct world *world, uint32_t id, struct cure_turn *turn)
 static void step_enter(struct world *world, uint32_t id, uint32_t call)
 {
     struct gate *g = gate_at(world, id, call_at(world, id, call)->gate);
-    uint64_t wait_ns = cure_get(world, id, CURE_BULKHEAD_WAIT) * MS_NS;
-    if (g->inside < cures_of(world, id)->rules.concurrent ||
+    uint64_t wait_ns = cure_get(world, id, MITIGATION_BULKHEAD_WAIT) * MS_NS;
+    if (g->inside < mitigations_of(world, id)->rules.concurrent ||
         call_at(world, id, call)->breaker_only) {
         g->inside++;
         call_go(world, id, call, PHASE_INSIDE, 0);
@@ -255,7 +261,7 @@ static void step_enter(struct world *world, uint32_t id, uint32_t call)
 
 static bool step(struct world *world, uint32_t id, struct cure_turn *turn)
 {
-    struct cures *all = cures_of(world, id);
+    struct mitigations *all = mitigations_of(world, id);
     const struct call *c = call_at(world, id, turn->call);
     switch ((enum phase)c->phase) {
     case PHASE_DUE:
@@ -265,7 +271,7 @@ static bool step(struct world *world, uint32_t id, struct cure_turn *turn)
     case PHASE_PASSED:
         gate_at(world, id, c->gate)->timed++;
         call_go(world, id, turn->call, PHASE_TIMED, 0);
-        turn->step = CURE_TIMED;
+        turn->step = MITIGATION_TIMED;
         return true;
     case PHASE_TIMED:
         step_enter(world, id, turn->call);
@@ -277,14 +283,14 @@ static bool step(struct world *world, uint32_t id, struct cure_turn *turn)
         break;
     }
     all->attempts += !c->breaker_only;
-    turn->step = CURE_SEND;
+    turn->step = MITIGATION_SEND;
     return true;
 }
 
-bool cure_next(struct world *world, uint32_t id, struct cure_turn *turn)
+bool mitigation_next(struct world *world, uint32_t id, struct cure_turn *turn)
 {
-    while (cure_has_next(world, id)) {
-        uint32_t call = cures_of(world, id)->ready.first;
+    while (mitigation_has_next(world, id)) {
+        uint32_t call = mitigations_of(world, id)->ready.first;
         const struct call *c = call_at(world, id, call);
         call_stop_waiting(world, id, call);
         *turn = (struct cure_turn){.caller = c->caller, .call = call, .tries = c->tries};
@@ -297,9 +303,9 @@ bool cure_next(struct world *world, uint32_t id, struct cure_turn *turn)
 /* --- all at once ------------------------------------------------------------------------------ */
 
 /* What was counted is the lab's, and stays. */
-void cures_gone(struct world *world, uint32_t id)
+void mitigations_gone(struct world *world, uint32_t id)
 {
-    struct cures *all = cures_of(world, id);
+    struct mitigations *all = mitigations_of(world, id);
     for (uint32_t call = 1; call <= all->calls.count; call++)
         if (call_at(world, id, call)->timer != 0)
             world_cancel(world, call_at(world, id, call)->timer);
@@ -312,9 +318,9 @@ void cures_gone(struct world *world, uint32_t id)
     }
 }
 
-void cures_removed(struct world *world, uint32_t id)
+void mitigations_removed(struct world *world, uint32_t id)
 {
-    cures_gone(world, id);
-    vector_clear(&world->region, &cures_of(world, id)->gates);
-    vector_clear(&world->region, &cures_of(world, id)->failures);
+    mitigations_gone(world, id);
+    vector_clear(&world->region, &mitigations_of(world, id)->gates);
+    vector_clear(&world->region, &mitigations_of(world, id)->failures);
 }

@@ -60,10 +60,10 @@ struct failure {
     uint64_t count;
 };
 
-void cures_count_failure(struct world *world, uint32_t id, const char *target, unsigned why,
-                         bool gated)
+void mitigations_count_failure(struct world *world, uint32_t id, const char *target, unsigned why,
+                               bool gated)
 {
-    struct cures *all = cures_of(world, id);
+    struct mitigations *all = mitigations_of(world, id);
     struct failure key = {.why = why, .status = why == REFUSED_STATUS ? all->status : 0};
     struct failure *row;
     if (gated && why != REFUSED_STATUS)
@@ -105,12 +105,13 @@ static void failure_add(struct text *text, const struct failure *row)
     text_add_count(text, row->count, line.at);
 }
 
-bool cures_add_errors(struct text *text, const struct world *world, uint32_t id, const char *only,
-                      const char *heading)
+bool mitigations_add_errors(struct text *text, const struct world *world, uint32_t id,
+                            const char *only, const char *heading)
 {
     bool any = false, by_status = false;
-    for (uint32_t i = 0; i < cures_of(world, id)->failures.count; i++) {
-        const struct failure *row = vector_at(&world->region, &cures_of(world, id)->failures, i);
+    for (uint32_t i = 0; i < mitigations_of(world, id)->failures.count; i++) {
+        const struct failure *row =
+            vector_at(&world->region, &mitigations_of(world, id)->failures, i);
         if (only != NULL && strcmp(only, row->target) != 0)
             continue;
         text_add(text, any ? "" : heading);
@@ -118,7 +119,7 @@ bool cures_add_errors(struct text *text, const struct world *world, uint32_t id,
         any = true;
         by_status |= row->why == REFUSED_STATUS;
     }
-    for (uint32_t i = 1; i <= cures_of(world, id)->gates.count; i++) {
+    for (uint32_t i = 1; i <= mitigations_of(world, id)->gates.count; i++) {
         const struct gate *gate = gate_at(world, id, i);
         for (unsigned error = 1; error < GATE_ERRORS; error++) {
             if (gate->errors[error] == 0 || (by_status && error == REFUSED_STATUS) ||

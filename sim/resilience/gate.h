@@ -47,12 +47,13 @@ struct gate {
 
 static inline struct gate *gate_at(const struct world *world, uint32_t id, uint32_t gate)
 {
-    return vector_at_sized(&world->region, &cures_of(world, id)->gates, gate - 1,
+    return vector_at_sized(&world->region, &mitigations_of(world, id)->gates, gate - 1,
                            sizeof(struct gate));
 }
-static inline uint64_t cure_get(const struct world *world, uint32_t id, enum cure_parameter which)
+static inline uint64_t cure_get(const struct world *world, uint32_t id,
+                                enum mitigation_parameter which)
 {
-    return parameter_get(world, id, cures_of(world, id)->first + (unsigned)which);
+    return parameter_get(world, id, mitigations_of(world, id)->first + (unsigned)which);
 }
 
 /* breaker.c.  Its timer's event has the gate in u32[1]. */

@@ -11,8 +11,8 @@
 
 bool limiter_reserve(const struct world *world, uint32_t id, struct gate *gate, uint64_t *wait_ns)
 {
-    const struct cures *all = cures_of(world, id);
-    const struct cure_rules *rules = &all->rules;
+    const struct mitigations *all = mitigations_of(world, id);
+    const struct mitigation_rules *rules = &all->rules;
     *wait_ns = 0;
     if (rules->limit == 0)
         return true;
@@ -43,7 +43,7 @@ static int64_t *balance_now(const struct world *world, struct gate *gate)
 
 void budget_deposit(const struct world *world, uint32_t id, struct gate *gate)
 {
-    uint64_t budget = cure_get(world, id, CURE_BUDGET);
+    uint64_t budget = cure_get(world, id, MITIGATION_BUDGET);
     if (budget < BUDGET_ENVOY)
         *balance_now(world, gate) += (int64_t)budget;
 }
@@ -60,8 +60,8 @@ void budget_record(struct gate *gate, bool failed)
 
 bool budget_withdraw(const struct world *world, uint32_t id, struct gate *gate)
 {
-    const int64_t retry = (int64_t)CURE_ALL;
-    uint64_t budget = cure_get(world, id, CURE_BUDGET);
+    const int64_t retry = (int64_t)MITIGATION_ALL;
+    uint64_t budget = cure_get(world, id, MITIGATION_BUDGET);
     if (budget == BUDGET_NONE)
         return true;
     if (budget == BUDGET_GRPC)

@@ -4,22 +4,22 @@
 
 #include "sim/resilience/mitigation.h"
 
-#define CURE_YEAR_MS    (365 * 86400 * 1000ull)
-#define CURE_YEAR_NS    (CURE_YEAR_MS * MS_NS)
-#define CURE_CALLS_MOST 100000
-#define CURE_ALL        (100 * PERCENT_ONE)
+#define MITIGATION_YEAR_MS    (365 * 86400 * 1000ull)
+#define MITIGATION_YEAR_NS    (MITIGATION_YEAR_MS * MS_NS)
+#define MITIGATION_CALLS_MOST 100000
+#define MITIGATION_ALL        (100 * PERCENT_ONE)
 
 /* clang-format off */
-/* CURE_PARAMETERS rows from the place `first` on. */
-#define CURE_PARAMETER_ROWS(first)                                                                 \
-    [(first) + CURE_BREAKER] = {"breaker", UNIT_BOOLEAN, 0, 1, "no", NULL, true,                   \
+/* MITIGATION_PARAMETERS rows from the place `first` on. */
+#define MITIGATION_PARAMETER_ROWS(first)                                                                 \
+    [(first) + MITIGATION_BREAKER] = {"breaker", UNIT_BOOLEAN, 0, 1, "no", NULL, true,                   \
         "Wraps each attempt in a circuit breaker, which rejects calls immediately after too "      \
         "many failures",                                                                           \
         "시도마다 서킷 브레이커를 적용합니다. 실패가 많아지면 호출을 즉시 거절합니다"},            \
     {"slidingWindowType", UNIT_CHOICE, 0, 0, "COUNT_BASED", "COUNT_BASED|TIME_BASED", true,        \
         "Whether the circuit breaker's window counts calls or seconds",                            \
         "서킷 브레이커의 슬라이딩 윈도 단위: 호출 수 또는 시간"},                                  \
-    {"slidingWindowSize", UNIT_COUNT, 1, CURE_CALLS_MOST, "100", NULL, true,                       \
+    {"slidingWindowSize", UNIT_COUNT, 1, MITIGATION_CALLS_MOST, "100", NULL, true,                       \
         "Size of the circuit breaker's window, in calls or seconds",                               \
         "서킷 브레이커의 윈도 크기(호출 수 또는 초)"},                                             \
     {"minimumNumberOfCalls", UNIT_COUNT, 1, 1000000000, "100", NULL, true,                         \
@@ -27,19 +27,19 @@
         "count-based window",                                                                      \
         "서킷 브레이커가 판정에 필요로 하는 최소 호출 수. COUNT_BASED에서는 윈도 크기가 "          \
         "상한입니다"},                                                                             \
-    {"failureRateThreshold", UNIT_PERCENT, 1, CURE_ALL, "50%", NULL, true,                         \
+    {"failureRateThreshold", UNIT_PERCENT, 1, MITIGATION_ALL, "50%", NULL, true,                         \
         "Failure rate at which the circuit breaker opens",                                         \
         "서킷 브레이커가 열리는 실패율"},                                                          \
-    {"slowCallDurationThreshold", UNIT_MS, 1, CURE_YEAR_MS, "60s", NULL, true,                     \
+    {"slowCallDurationThreshold", UNIT_MS, 1, MITIGATION_YEAR_MS, "60s", NULL, true,                     \
         "Duration above which the circuit breaker counts a call as slow, even if it succeeds",     \
         "이 시간보다 오래 걸린 호출은 성공해도 서킷 브레이커가 느린 호출로 집계합니다"},                    \
-    {"slowCallRateThreshold", UNIT_PERCENT, 1, CURE_ALL, "100%", NULL, true,                       \
+    {"slowCallRateThreshold", UNIT_PERCENT, 1, MITIGATION_ALL, "100%", NULL, true,                       \
         "Share of slow calls at which the circuit breaker opens",                                  \
         "서킷 브레이커가 열리는 느린 호출 비율"},                                                  \
-    {"waitDurationInOpenState", UNIT_MS, 1, CURE_YEAR_MS, "60s", NULL, true,                       \
+    {"waitDurationInOpenState", UNIT_MS, 1, MITIGATION_YEAR_MS, "60s", NULL, true,                       \
         "How long the circuit breaker stays open before the next call makes it half-open",         \
         "서킷 브레이커가 열려 있는 시간. 이후 첫 호출에서 half-open으로 바뀝니다"},                \
-    {"permittedNumberOfCallsInHalfOpenState", UNIT_COUNT, 1, CURE_CALLS_MOST, "10", NULL, true,    \
+    {"permittedNumberOfCallsInHalfOpenState", UNIT_COUNT, 1, MITIGATION_CALLS_MOST, "10", NULL, true,    \
         "Trial calls allowed while the circuit breaker is half-open",                              \
         "half-open 상태에서 허용하는 시험 호출 수"},                                               \
     {"automaticTransitionFromOpenToHalfOpenEnabled", UNIT_BOOLEAN, 0, 1, "no", NULL, true,         \
@@ -53,10 +53,10 @@
     {"limitForPeriod", UNIT_COUNT, 1, 1000000000, "50", NULL, true,                                \
         "Calls allowed per period. Setting it enables the rate limiter",                           \
         "주기당 허용하는 호출 수. 지정하면 레이트 리미터가 켜집니다"},                             \
-    {"limitRefreshPeriod", UNIT_DURATION, 1, CURE_YEAR_NS, "500ns", NULL, true,                    \
+    {"limitRefreshPeriod", UNIT_DURATION, 1, MITIGATION_YEAR_NS, "500ns", NULL, true,                    \
         "Rate limiter period. The default is too short to limit anything",                         \
         "레이트 리미터의 주기. 기본값은 너무 짧아 사실상 제한이 없습니다"},                        \
-    {"timeoutDuration", UNIT_MS, 0, CURE_YEAR_MS, "5s", NULL, true,                                \
+    {"timeoutDuration", UNIT_MS, 0, MITIGATION_YEAR_MS, "5s", NULL, true,                                \
         "How long a call waits for a rate limiter permit. Rejected calls also wait this long",     \
         "레이트 리미터의 허가를 기다리는 시간. 거절되는 호출도 이 시간만큼 기다립니다"},           \
     {"bulkhead", UNIT_COUNT, 1, 1000000000, "no", "no=0|yes=max", true,                            \
@@ -65,10 +65,10 @@
     {"maxConcurrentCalls", UNIT_COUNT, 0, 1000000000, "25", NULL, true,                            \
         "Maximum concurrent calls. Setting it enables the bulkhead",                               \
         "최대 동시 호출 수. 지정하면 벌크헤드가 켜집니다"},                                        \
-    {"maxWaitDuration", UNIT_MS, 0, CURE_YEAR_MS, "0", NULL, true,                                 \
+    {"maxWaitDuration", UNIT_MS, 0, MITIGATION_YEAR_MS, "0", NULL, true,                                 \
         "How long a call waits to enter a full bulkhead",                                          \
         "벌크헤드가 가득 찼을 때 호출이 기다리는 시간"},                                           \
-    {"retry_budget", UNIT_PERCENT, 0, 10 * CURE_ALL, "no", "no=max|envoy=2000001|grpc=2000002", true, \
+    {"retry_budget", UNIT_PERCENT, 0, 10 * MITIGATION_ALL, "no", "no=max|envoy=2000001|grpc=2000002", true, \
         "Retry budget. 20% allows retries for 20% of calls plus 10/s (Finagle); envoy allows "     \
         "20% of active calls, at least 3; grpc stops retrying when half of its 10 tokens are "     \
         "spent",                                                                                   \
@@ -85,7 +85,7 @@
         "waitDuration is set",                                                                     \
         "첫 시도를 포함한 최대 시도 횟수로, 3은 retry=2와 같습니다. 이 값이나 waitDuration을 "     \
         "지정해야 적용됩니다"},                                                                    \
-    {"waitDuration", UNIT_MS, 0, CURE_YEAR_MS, "500ms", NULL, true,                                \
+    {"waitDuration", UNIT_MS, 0, MITIGATION_YEAR_MS, "500ms", NULL, true,                                \
         "Delay before a retry with maxAttempts, equivalent to retry_delay",                        \
         "maxAttempts 사용 시 재시도 전 대기 시간. retry_delay와 같습니다"},                              \
     {"exponentialBackoffMultiplier", UNIT_FACTOR, FACTOR_ONE, 100 * FACTOR_ONE, "1.5", NULL, true, \
@@ -108,7 +108,7 @@
         "Varies the retry delay by randomizedWaitFactor. Requires waitDuration",                   \
         "재시도 대기 시간을 randomizedWaitFactor만큼 무작위로 바꿉니다. "                          \
         "waitDuration을 지정해야 합니다"},                                                         \
-    {"exponentialMaxWaitDuration", UNIT_MS, 1, CURE_YEAR_MS, "none", "none=0", true,               \
+    {"exponentialMaxWaitDuration", UNIT_MS, 1, MITIGATION_YEAR_MS, "none", "none=0", true,               \
         "Maximum retry delay, including jitter. Requires exponentialBackoffMultiplier, and "       \
         "randomizedWaitFactor with enableRandomizedWait",                                          \
         "지터를 포함한 최대 재시도 대기 시간. "                                                    \
@@ -123,48 +123,48 @@
         "are still retried",                                                                       \
         "서킷 브레이커가 실패로도 성공으로도 집계하지 않지만 재시도는 하는 예외"}
 
-/* CURE_RETRY_PARAMETERS rows of a server and of a worker; a client has its own. */
-#define CURE_RETRY_ROWS(first)                                                                     \
-    [(first) + CURE_RETRY] = {"retry", UNIT_COUNT, 0, 1000000000, "no", "no=0|unlimited=max", true, \
+/* MITIGATION_RETRY_PARAMETERS rows of a server and of a worker; a client has its own. */
+#define MITIGATION_RETRY_ROWS(first)                                                                     \
+    [(first) + MITIGATION_RETRY] = {"retry", UNIT_COUNT, 0, 1000000000, "no", "no=0|unlimited=max", true, \
         "Maximum retries of a failed call", "실패한 호출의 최대 재시도 횟수"},                     \
-    {"retry_delay", UNIT_DURATION, 0, CURE_YEAR_NS, "10ms", NULL, true,                            \
+    {"retry_delay", UNIT_DURATION, 0, MITIGATION_YEAR_NS, "10ms", NULL, true,                            \
         "Delay before the first retry", "첫 재시도 전 대기 시간"},                                 \
     {"backoff", UNIT_CHOICE, 0, 0, "none", "none|exponential", true,                               \
         "Backoff strategy. exponential doubles the delay after each retry",                        \
         "백오프 방식. exponential이면 재시도할 때마다 대기 시간이 두 배로 늘어납니다"},                     \
-    {"retry_delay_max", UNIT_DURATION, 0, CURE_YEAR_NS, "30s", NULL, true,                         \
+    {"retry_delay_max", UNIT_DURATION, 0, MITIGATION_YEAR_NS, "30s", NULL, true,                         \
         "Maximum delay with backoff=exponential",                                                  \
         "backoff=exponential의 최대 대기 시간"},                                                   \
-    {"jitter", UNIT_PERCENT, 0, CURE_ALL, "none", "none=0|full=max", true,                         \
+    {"jitter", UNIT_PERCENT, 0, MITIGATION_ALL, "none", "none=0|full=max", true,                         \
         "Randomizes the retry delay. full picks between 0 and the delay, and 30% varies it by "    \
         "up to 30% either way",                                                                    \
         "재시도 대기 시간의 지터. full은 0과 대기 시간 사이에서 무작위로 고르고, 30%는 최대 "      \
         "30%까지 늘리거나 줄입니다"}
 
-#define CURE_METRIC_ROWS                                                                           \
-    {"breaker_state", UNIT_CHOICE, METRIC_GAUGE, 0, cure_read_state,                               \
+#define MITIGATION_METRIC_ROWS                                                                           \
+    {"breaker_state", UNIT_CHOICE, METRIC_GAUGE, 0, mitigation_read_state,                               \
      "Circuit breaker state: closed, open or half_open. With several breakers, the worst state is shown", \
      "서킷 브레이커 상태(closed, open, half_open). 여러 개이면 가장 나쁜 상태를 표시합니다",       \
      .sense = SENSE_NEUTRAL, .needs = {"breaker"}},                                                \
-    {"breaker_opened", UNIT_COUNT, METRIC_COUNTER, offsetof(struct cures, opened), NULL,           \
+    {"breaker_opened", UNIT_COUNT, METRIC_COUNTER, offsetof(struct mitigations, opened), NULL,           \
      "Times a circuit breaker opened", "서킷 브레이커가 열린 횟수",                                \
      .sense = SENSE_NEUTRAL},                                                                      \
-    {"breaker_open_time", UNIT_DURATION, METRIC_COUNTER, 0, cure_read_open_time,                   \
+    {"breaker_open_time", UNIT_DURATION, METRIC_COUNTER, 0, mitigation_read_open_time,                   \
      "Total time that circuit breakers were open", "서킷 브레이커가 열려 있던 시간",               \
      .sense = SENSE_NEUTRAL},                                                                      \
-    {"attempts", UNIT_COUNT, METRIC_COUNTER, offsetof(struct cures, attempts), NULL,               \
+    {"attempts", UNIT_COUNT, METRIC_COUNTER, offsetof(struct mitigations, attempts), NULL,               \
      "Attempts actually sent, including retries", "실제로 전송한 요청 수(재시도 포함)",            \
      .sense = SENSE_NEUTRAL},                                                                      \
-    {"not_permitted", UNIT_COUNT, METRIC_COUNTER, offsetof(struct cures, not_permitted), NULL,     \
+    {"not_permitted", UNIT_COUNT, METRIC_COUNTER, offsetof(struct mitigations, not_permitted), NULL,     \
      "Attempts rejected by the circuit breaker", "서킷 브레이커가 거절한 요청 수",                 \
      .sense = SENSE_HARM},                                                                         \
-    {"rate_limited", UNIT_COUNT, METRIC_COUNTER, offsetof(struct cures, rate_limited), NULL,       \
+    {"rate_limited", UNIT_COUNT, METRIC_COUNTER, offsetof(struct mitigations, rate_limited), NULL,       \
      "Attempts rejected by the rate limiter", "레이트 리미터가 거절한 요청 수",                    \
      .sense = SENSE_HARM},                                                                         \
-    {"bulkhead_full", UNIT_COUNT, METRIC_COUNTER, offsetof(struct cures, bulkhead_full), NULL,     \
+    {"bulkhead_full", UNIT_COUNT, METRIC_COUNTER, offsetof(struct mitigations, bulkhead_full), NULL,     \
      "Attempts rejected by the bulkhead", "벌크헤드가 거절한 요청 수",                             \
      .sense = SENSE_HARM},                                                                         \
-    {"retries_withheld", UNIT_COUNT, METRIC_COUNTER, offsetof(struct cures, withheld), NULL,       \
+    {"retries_withheld", UNIT_COUNT, METRIC_COUNTER, offsetof(struct mitigations, withheld), NULL,       \
      "Retries suppressed by retry_budget", "retry_budget으로 차단된 재시도 수",                    \
      .sense = SENSE_NEUTRAL}
 /* clang-format on */

@@ -8,57 +8,66 @@
 #define YES         UINT64_MAX /* of rate_limit and bulkhead: as the long words say */
 #define JITTER_FULL UINT64_MAX
 #define WORD_BYTES  128
-_Static_assert(CURE_PARAMETERS <= 32, "`overruled` has a bit for each");
+_Static_assert(MITIGATION_PARAMETERS <= 32, "`overruled` has a bit for each");
 
-static bool is_given(const struct world *world, uint32_t id, enum cure_parameter which)
+static bool is_given(const struct world *world, uint32_t id, enum mitigation_parameter which)
 {
-    const struct cures *all = cures_of(world, id);
+    const struct mitigations *all = mitigations_of(world, id);
     return parameter_is_written(world, id, all->first + (unsigned)which) &&
            (all->overruled >> which & 1) == 0;
 }
 
-static uint64_t retry_get(const struct world *world, uint32_t id, enum cure_retry_parameter which)
+static uint64_t retry_get(const struct world *world, uint32_t id,
+                          enum mitigation_retry_parameter which)
 {
-    return parameter_get(world, id, cures_of(world, id)->first_retry + (unsigned)which);
+    return parameter_get(world, id, mitigations_of(world, id)->first_retry + (unsigned)which);
 }
 
-static bool retry_is_given(const struct world *world, uint32_t id, enum cure_retry_parameter which)
+static bool retry_is_given(const struct world *world, uint32_t id,
+                           enum mitigation_retry_parameter which)
 {
-    return parameter_is_written(world, id, cures_of(world, id)->first_retry + (unsigned)which);
+    return parameter_is_written(world, id,
+                                mitigations_of(world, id)->first_retry + (unsigned)which);
 }
 
 /* Resilience4j applies a factor only with its switch, and a switch only with waitDuration.  A
  * factor without its switch works here too, because existing worlds rely on that. */
-static bool factor_applies(const struct world *world, uint32_t id, enum cure_parameter factor,
-                           enum cure_parameter enable)
+static bool factor_applies(const struct world *world, uint32_t id, enum mitigation_parameter factor,
+                           enum mitigation_parameter enable)
 {
     if (!is_given(world, id, enable))
         return is_given(world, id, factor);
     return cure_get(world, id, enable) != 0 &&
-           (is_given(world, id, factor) || is_given(world, id, CURE_WAIT) ||
-            retry_is_given(world, id, CURE_RETRY_DELAY));
+           (is_given(world, id, factor) || is_given(world, id, MITIGATION_WAIT) ||
+            retry_is_given(world, id, MITIGATION_RETRY_DELAY));
 }
 
-static void backoff_read(const struct world *world, uint32_t id, struct cure_rules *rules)
+static void backoff_read(const struct world *world, uint32_t id, struct mitigation_rules *rules)
 {
-    bool doubles = retry_get(world, id, CURE_BACKOFF) != 0;
-    bool grows = factor_applies(world, id, CURE_MULTIPLIER, CURE_ENABLE_BACKOFF);
-    bool varies = factor_applies(world, id, CURE_RANDOMIZED, CURE_ENABLE_RANDOMIZED);
-    rules->multiplier = grows ? cure_get(world, id, CURE_MULTIPLIER) : doubles ? 2 * FACTOR_ONE : 0;
-    rules->jitter = varies ? cure_get(world, id, CURE_RANDOMIZED) * (CURE_ALL / FACTOR_ONE)
-                           : retry_get(world, id, CURE_JITTER);
+    bool doubles = retry_get(world, id, MITIGATION_BACKOFF) != 0;
+    bool grows = factor_applies(world, id, MITIGATION_MULTIPLIER, MITIGATION_ENABLE_BACKOFF);
+    bool varies = factor_applies(world, id, MITIGATION_RANDOMIZED, MITIGATION_ENABLE_RANDOMIZED);
+    rules->multiplier = grows     ? cure_get(world, id, MITIGATION_MULTIPLIER)
+                        : doubles ? 2 * FACTOR_ONE
+                                  : 0;
+    rules->jitter = varies
+                        ? cure_get(world, id, MITIGATION_RANDOMIZED) * (MITIGATION_ALL / FACTOR_ONE)
+                        : retry_get(world, id, MITIGATION_JITTER);
     /* Resilience4j passes the maximum on only together with every factor that is in use. */
-    bool limited = is_given(world, id, CURE_MAX_WAIT) && cure_get(world, id, CURE_MAX_WAIT) != 0 &&
-                   (grows ? is_given(world, id, CURE_MULTIPLIER) : doubles) &&
-                   (!varies || is_given(world, id, CURE_RANDOMIZED));
-    rules->wait_max_ns = limited ? cure_get(world, id, CURE_MAX_WAIT) * MS_NS : UINT64_MAX;
+    bool limited = is_given(world, id, MITIGATION_MAX_WAIT) &&
+                   cure_get(world, id, MITIGATION_MAX_WAIT) != 0 &&
+                   (grows ? is_given(world, id, MITIGATION_MULTIPLIER) : doubles) &&
+                   (!varies || is_given(world, id, MITIGATION_RANDOMIZED));
+    rules->wait_max_ns = limited ? cure_get(world, id, MITIGATION_MAX_WAIT) * MS_NS : UINT64_MAX;
     /* The default of retry_delay_max belongs to backoff=exponential.  Resilience4j has none. */
-    rules->backoff_max_ns = retry_is_given(world, id, CURE_RETRY_DELAY_MAX) || (doubles && !limited)
-                                ? retry_get(world, id, CURE_RETRY_DELAY_MAX)
-                                : CURE_YEAR_NS;
+    rules->backoff_max_ns =
+        retry_is_given(world, id, MITIGATION_RETRY_DELAY_MAX) || (doubles && !limited)
+            ? retry_get(world, id, MITIGATION_RETRY_DELAY_MAX)
+            : MITIGATION_YEAR_NS;
 }
 
-static uint64_t ignored_read(const struct world *world, uint32_t id, enum cure_parameter which)
+static uint64_t ignored_read(const struct world *world, uint32_t id,
+                             enum mitigation_parameter which)
 {
     char word[WORD_BYTES];
     uint64_t bits;
@@ -67,84 +76,86 @@ static uint64_t ignored_read(const struct world *world, uint32_t id, enum cure_p
 }
 
 /* True: a word of Resilience4j's Retry is given. */
-static bool retry_read(const struct world *world, uint32_t id, struct cure_rules *rules)
+static bool retry_read(const struct world *world, uint32_t id, struct mitigation_rules *rules)
 {
     bool any = false;
-    for (unsigned i = CURE_ATTEMPTS; i <= CURE_MAX_WAIT; i++)
-        any = any || is_given(world, id, (enum cure_parameter)i);
-    bool theirs =
-        is_given(world, id, CURE_ATTEMPTS) || (any && !retry_is_given(world, id, CURE_RETRY));
-    rules->retries =
-        theirs ? cure_get(world, id, CURE_ATTEMPTS) - 1 : retry_get(world, id, CURE_RETRY);
-    rules->delay_ns = retry_get(world, id, CURE_RETRY_DELAY);
-    if (is_given(world, id, CURE_WAIT) || (theirs && !retry_is_given(world, id, CURE_RETRY_DELAY)))
-        rules->delay_ns = cure_get(world, id, CURE_WAIT) * MS_NS;
+    for (unsigned i = MITIGATION_ATTEMPTS; i <= MITIGATION_MAX_WAIT; i++)
+        any = any || is_given(world, id, (enum mitigation_parameter)i);
+    bool theirs = is_given(world, id, MITIGATION_ATTEMPTS) ||
+                  (any && !retry_is_given(world, id, MITIGATION_RETRY));
+    rules->retries = theirs ? cure_get(world, id, MITIGATION_ATTEMPTS) - 1
+                            : retry_get(world, id, MITIGATION_RETRY);
+    rules->delay_ns = retry_get(world, id, MITIGATION_RETRY_DELAY);
+    if (is_given(world, id, MITIGATION_WAIT) ||
+        (theirs && !retry_is_given(world, id, MITIGATION_RETRY_DELAY)))
+        rules->delay_ns = cure_get(world, id, MITIGATION_WAIT) * MS_NS;
     backoff_read(world, id, rules);
     return any;
 }
 
 /* The period of a rate is a second, a minute or an hour: the first in which it is whole. */
-static void limiter_read(const struct world *world, uint32_t id, struct cure_rules *rules)
+static void limiter_read(const struct world *world, uint32_t id, struct mitigation_rules *rules)
 {
-    uint64_t rate = cure_get(world, id, CURE_RATE_LIMIT);
+    uint64_t rate = cure_get(world, id, MITIGATION_RATE_LIMIT);
     bool is_short = rate != 0 && rate != YES;
-    bool limit = is_given(world, id, CURE_LIMIT_FOR_PERIOD);
-    bool period = is_given(world, id, CURE_LIMIT_PERIOD);
+    bool limit = is_given(world, id, MITIGATION_LIMIT_FOR_PERIOD);
+    bool period = is_given(world, id, MITIGATION_LIMIT_PERIOD);
     uint64_t seconds = rate % RATE_ONE == 0 ? 1 : rate % (RATE_ONE / 60) == 0 ? 60 : 3600;
     rules->limit = is_short && !limit ? rate / (RATE_ONE / seconds)
-                                      : cure_get(world, id, CURE_LIMIT_FOR_PERIOD);
+                                      : cure_get(world, id, MITIGATION_LIMIT_FOR_PERIOD);
     rules->period_ns =
-        is_short && !period ? seconds * SECOND_NS : cure_get(world, id, CURE_LIMIT_PERIOD);
-    rules->limit_wait_ns = is_short && !is_given(world, id, CURE_LIMIT_WAIT)
+        is_short && !period ? seconds * SECOND_NS : cure_get(world, id, MITIGATION_LIMIT_PERIOD);
+    rules->limit_wait_ns = is_short && !is_given(world, id, MITIGATION_LIMIT_WAIT)
                                ? 0
-                               : cure_get(world, id, CURE_LIMIT_WAIT) * MS_NS;
+                               : cure_get(world, id, MITIGATION_LIMIT_WAIT) * MS_NS;
     if (rate == 0 && !limit && !period)
         rules->limit = 0;
 }
 
 static uint64_t bulkhead_read(const struct world *world, uint32_t id)
 {
-    uint64_t places = cure_get(world, id, CURE_BULKHEAD);
-    if (places == YES || is_given(world, id, CURE_CONCURRENT) ||
-        (places == 0 && !is_given(world, id, CURE_BULKHEAD) &&
-         is_given(world, id, CURE_BULKHEAD_WAIT)))
-        return cure_get(world, id, CURE_CONCURRENT);
+    uint64_t places = cure_get(world, id, MITIGATION_BULKHEAD);
+    if (places == YES || is_given(world, id, MITIGATION_CONCURRENT) ||
+        (places == 0 && !is_given(world, id, MITIGATION_BULKHEAD) &&
+         is_given(world, id, MITIGATION_BULKHEAD_WAIT)))
+        return cure_get(world, id, MITIGATION_CONCURRENT);
     return places != 0 ? places : UINT64_MAX;
 }
 
 static void rules_read(struct world *world, uint32_t id)
 {
-    struct cures *all = cures_of(world, id);
-    struct cure_rules *rules = &all->rules;
+    struct mitigations *all = mitigations_of(world, id);
+    struct mitigation_rules *rules = &all->rules;
     bool retries = retry_read(world, id, rules) ||
                    (rules->retries != 0 && component_at(world, id)->kind != KIND_CLIENT);
     limiter_read(world, id, rules);
     rules->concurrent = bulkhead_read(world, id);
-    uint64_t both = ignored_read(world, id, CURE_IGNORE);
-    rules->ignored = both | ignored_read(world, id, CURE_RETRY_IGNORE);
-    rules->unrecorded = both | ignored_read(world, id, CURE_BREAKER_IGNORE);
+    uint64_t both = ignored_read(world, id, MITIGATION_IGNORE);
+    rules->ignored = both | ignored_read(world, id, MITIGATION_RETRY_IGNORE);
+    rules->unrecorded = both | ignored_read(world, id, MITIGATION_BREAKER_IGNORE);
     all->on = retries || rules->limit != 0 || rules->concurrent != UINT64_MAX ||
-              rules->ignored != 0 || cure_get(world, id, CURE_BREAKER) != 0 ||
-              cure_get(world, id, CURE_BUDGET) != BUDGET_NONE;
+              rules->ignored != 0 || cure_get(world, id, MITIGATION_BREAKER) != 0 ||
+              cure_get(world, id, MITIGATION_BUDGET) != BUDGET_NONE;
 }
 
-void cures_init(struct world *world, uint32_t id, unsigned first, unsigned first_retry,
-                unsigned event)
+void mitigations_init(struct world *world, uint32_t id, unsigned first, unsigned first_retry,
+                      unsigned event)
 {
-    struct cures *all = cures_of(world, id);
+    struct mitigations *all = mitigations_of(world, id);
     all->first = (uint16_t)first;
     all->first_retry = (uint16_t)first_retry;
     all->event = (uint8_t)event;
     all->jitter = stream_of(world->seed, component_at(world, id)->name, "retries");
-    cures_start(world, id);
+    mitigations_start(world, id);
 }
 
-bool cures_check(const struct world *world, const uint64_t *values, unsigned first,
-                 struct error *error)
+bool mitigations_check(const struct world *world, const uint64_t *values, unsigned first,
+                       struct error *error)
 {
     char word[WORD_BYTES];
     uint64_t bits;
-    static const unsigned lists[] = {CURE_IGNORE, CURE_RETRY_IGNORE, CURE_BREAKER_IGNORE};
+    static const unsigned lists[] = {MITIGATION_IGNORE, MITIGATION_RETRY_IGNORE,
+                                     MITIGATION_BREAKER_IGNORE};
     for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
         unsigned row = first + lists[i];
         if (!exceptions_read(string_at(world, (ref)values[row]), &bits, word, sizeof word))
@@ -155,12 +166,12 @@ bool cures_check(const struct world *world, const uint64_t *values, unsigned fir
 
 static void periods_begin(struct world *world, uint32_t id)
 {
-    cures_of(world, id)->period_ns = world->now_ns;
-    for (uint32_t gate = 1; gate <= cures_of(world, id)->gates.count; gate++)
+    mitigations_of(world, id)->period_ns = world->now_ns;
+    for (uint32_t gate = 1; gate <= mitigations_of(world, id)->gates.count; gate++)
         gate_at(world, id, gate)->cycle = gate_at(world, id, gate)->taken = 0;
 }
 
-void cures_start(struct world *world, uint32_t id)
+void mitigations_start(struct world *world, uint32_t id)
 {
     rules_read(world, id);
     periods_begin(world, id);
@@ -169,29 +180,29 @@ void cures_start(struct world *world, uint32_t id)
 /* The long words that this one stands for. */
 static uint32_t overrules(const struct world *world, uint32_t id, unsigned parameter)
 {
-    static const uint32_t of_retry[CURE_RETRY_PARAMETERS] = {
-        [CURE_RETRY] = 1u << CURE_ATTEMPTS,
-        [CURE_RETRY_DELAY] = 1u << CURE_WAIT,
-        [CURE_BACKOFF] = 1u << CURE_MULTIPLIER | 1u << CURE_ENABLE_BACKOFF,
-        [CURE_RETRY_DELAY_MAX] = 1u << CURE_MAX_WAIT,
-        [CURE_JITTER] = 1u << CURE_RANDOMIZED | 1u << CURE_ENABLE_RANDOMIZED};
-    const struct cures *all = cures_of(world, id);
-    if (parameter == all->first_retry + (unsigned)CURE_BACKOFF &&
-        retry_get(world, id, CURE_BACKOFF) != 0)
+    static const uint32_t of_retry[MITIGATION_RETRY_PARAMETERS] = {
+        [MITIGATION_RETRY] = 1u << MITIGATION_ATTEMPTS,
+        [MITIGATION_RETRY_DELAY] = 1u << MITIGATION_WAIT,
+        [MITIGATION_BACKOFF] = 1u << MITIGATION_MULTIPLIER | 1u << MITIGATION_ENABLE_BACKOFF,
+        [MITIGATION_RETRY_DELAY_MAX] = 1u << MITIGATION_MAX_WAIT,
+        [MITIGATION_JITTER] = 1u << MITIGATION_RANDOMIZED | 1u << MITIGATION_ENABLE_RANDOMIZED};
+    const struct mitigations *all = mitigations_of(world, id);
+    if (parameter == all->first_retry + (unsigned)MITIGATION_BACKOFF &&
+        retry_get(world, id, MITIGATION_BACKOFF) != 0)
         return 0; /* exponential goes with any multiplier */
-    if (parameter - all->first_retry < CURE_RETRY_PARAMETERS)
+    if (parameter - all->first_retry < MITIGATION_RETRY_PARAMETERS)
         return of_retry[parameter - all->first_retry];
-    if (parameter - all->first == CURE_RATE_LIMIT)
-        return 1u << CURE_LIMIT_FOR_PERIOD | 1u << CURE_LIMIT_PERIOD;
-    return parameter - all->first == CURE_BULKHEAD ? 1u << CURE_CONCURRENT : 0;
+    if (parameter - all->first == MITIGATION_RATE_LIMIT)
+        return 1u << MITIGATION_LIMIT_FOR_PERIOD | 1u << MITIGATION_LIMIT_PERIOD;
+    return parameter - all->first == MITIGATION_BULKHEAD ? 1u << MITIGATION_CONCURRENT : 0;
 }
 
-void cures_changed(struct world *world, uint32_t id, unsigned parameter)
+void mitigations_changed(struct world *world, uint32_t id, unsigned parameter)
 {
-    struct cures *all = cures_of(world, id);
-    const struct cure_rules before = all->rules;
+    struct mitigations *all = mitigations_of(world, id);
+    const struct mitigation_rules before = all->rules;
     all->overruled |= overrules(world, id, parameter);
-    if (parameter - all->first < CURE_PARAMETERS)
+    if (parameter - all->first < MITIGATION_PARAMETERS)
         all->overruled &= ~(1u << (parameter - all->first));
     rules_read(world, id);
     if (before.limit == 0 || before.period_ns != all->rules.period_ns)
@@ -209,14 +220,15 @@ static uint64_t delay_jittered(struct stream *jitter, uint64_t share, uint64_t d
         return delay_ns;
     if (share == JITTER_FULL)
         return stream_below(jitter, delay_ns + 1);
-    uint64_t most_ns = delay_ns / CURE_ALL * share + delay_ns % CURE_ALL * share / CURE_ALL;
+    uint64_t most_ns =
+        delay_ns / MITIGATION_ALL * share + delay_ns % MITIGATION_ALL * share / MITIGATION_ALL;
     return delay_ns - most_ns + stream_below(jitter, 2 * most_ns + 1);
 }
 
-uint64_t cure_retry_delay(const struct world *world, uint32_t id, struct stream *jitter,
-                          uint64_t tries)
+uint64_t mitigation_retry_delay(const struct world *world, uint32_t id, struct stream *jitter,
+                                uint64_t tries)
 {
-    const struct cure_rules *rules = &cures_of(world, id)->rules;
+    const struct mitigation_rules *rules = &mitigations_of(world, id)->rules;
     uint64_t delay_ns = rules->delay_ns, before_ns = 0, by = rules->multiplier;
     uint64_t most_ns = rules->backoff_max_ns;
     for (uint64_t i = 1; by != 0 && i < tries && delay_ns > before_ns && delay_ns < most_ns; i++) {

@@ -402,7 +402,8 @@ static bool target_fits(const struct world *world, uint32_t id, enum kind_id wan
 static bool brokers_check(struct parser *p, uint32_t first, const char *list)
 {
     bool is_kafka = component_at(p->world, first)->kind == KIND_KAFKA;
-    return (is_kafka ? log_check_names : broker_check_names)(p->world, list, 0, p->error) ||
+    return (is_kafka ? kafka_broker_check_names : broker_check_names)(p->world, list, 0,
+                                                                      p->error) ||
            parser_place_error(p, list);
 }
 

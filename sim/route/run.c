@@ -255,8 +255,8 @@ COLD static bool step_failed(struct world *world, struct run *run, const struct 
     struct run_session *session = &run->sessions[run->depth != 0 ? run->depth - 1 : 0];
     if (run->depth != 0 && session->state == SESSION_ENDED) {
         if (session->cure != 0 &&
-            cure_answered(world, run->process, session->cure, run->why) == CURE_RETRIED)
-            cure_drop(world, run->process, session->cure);
+            mitigation_answered(world, run->process, session->cure, run->why) == MITIGATION_RETRIED)
+            mitigation_drop(world, run->process, session->cure);
         session->cure = 0;
         run_session_close(world, run);
     }
@@ -348,7 +348,7 @@ static bool transaction_retry(struct world *world, struct run *run, const struct
     struct run_session *session = &run->sessions[run->depth - 1];
     const struct route_step *begin = &lines[session->line].step;
     if (session->cure != 0 &&
-        cure_answered(world, run->process, session->cure, run->why) != CURE_RETRIED)
+        mitigation_answered(world, run->process, session->cure, run->why) != MITIGATION_RETRIED)
         session->cure = 0;
     if (session->cure == 0 && session->retries >= step_option(begin, OPTION_RETRY, 0))
         return false;

@@ -270,7 +270,7 @@ static void shorthand_start(struct world *world, struct run *run, const struct r
         .source = run->origin,
         .view = run->view,
         .message = {.bytes = (uint32_t)(run->scratch[SCRATCH_POST] >> 32)}};
-    post_carry(&request.message, post);
+    bus_message_carry(&request.message, post);
     request.source.iteration = shorthand_of(world, id)->site;
     if (request_is_traced(world, run->origin.request))
         run_trace(world, run, (struct request_event){.kind = REQUEST_STEP_STARTED});

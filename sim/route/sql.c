@@ -99,7 +99,7 @@ static void session_release(struct world *world, struct run *run, struct run_ses
 static void session_reset(struct world *world, const struct run *run, struct run_session *session)
 {
     if (session->cure != 0)
-        cure_answered(world, run->process, session->cure, 0);
+        mitigation_answered(world, run->process, session->cure, 0);
     *session =
         (struct run_session){.writes = session->writes}; /* The next one reuses the memory. */
 }
@@ -156,7 +156,7 @@ COLD static void session_fail(struct world *world, struct run *run, unsigned why
     if (is_inside)
         session->state = SESSION_BROKEN;
     if (run->phase == AUTOCOMMIT && session->cure != 0) {
-        if (cure_answered(world, run->process, session->cure, why) == CURE_RETRIED) {
+        if (mitigation_answered(world, run->process, session->cure, why) == MITIGATION_RETRIED) {
             run_count_retries(world, run, 1);
             run_timer_stop(world, run);
             session->state = SESSION_GATED;
@@ -211,17 +211,17 @@ static void session_open(struct world *world, struct run *run, const struct rout
     uint32_t id = run->process;
     session->table = route_step_target(world, step);
     calls_of(world, id)->made += session->cure == 0;
-    if (session->cure == 0 && cures_are_on(world, id) && table_exists(world, session->table) &&
-        (step->type == STEP_BEGIN || run->depth == 0)) {
-        uint32_t gate = cure_gate(world, id, table_target(world, session->table));
-        session->cure = cure_call(world, id, gate, run->index, 0);
+    if (session->cure == 0 && mitigations_are_on(world, id) &&
+        table_exists(world, session->table) && (step->type == STEP_BEGIN || run->depth == 0)) {
+        uint32_t gate = mitigation_gate(world, id, table_target(world, session->table));
+        session->cure = mitigation_call(world, id, gate, run->index, 0);
     }
     if (session->cure != 0) {
         session->state = SESSION_GATED;
         run->wait = RUN_WAIT_RETRY;
         return;
     }
-    cures_of(world, id)->attempts++;
+    mitigations_of(world, id)->attempts++;
     timeout_start(world, run, step);
     session_acquire(world, run, step);
 }
@@ -230,17 +230,17 @@ static void mitigation_turn(struct world *world, struct run *run, const struct r
                             const struct call_result *result)
 {
     switch (result->turn.step) {
-    case CURE_TIMED:
+    case MITIGATION_TIMED:
         timeout_start(world, run, step);
         break;
-    case CURE_SEND:
+    case MITIGATION_SEND:
         session_acquire(world, run, step);
         break;
-    case CURE_AGAIN:
+    case MITIGATION_AGAIN:
         run_count_retries(world, run, 1);
         run_timer_stop(world, run);
         break;
-    case CURE_FAILED:
+    case MITIGATION_FAILED:
         run->sessions[run->phase].cure = 0;
         session_fail(world, run, result->turn.why);
         break;
@@ -345,8 +345,8 @@ static void sql_timeout(struct world *world, struct run *run, const struct route
                         "java.util.concurrent.TimeoutException: the database did not answer "
                         "within the step's timeout");
     if (session->cure == 0 && table_exists(world, session->table))
-        cures_count_failure(world, run->process, table_target(world, session->table),
-                            REFUSED_TIMED_OUT, false);
+        mitigations_count_failure(world, run->process, table_target(world, session->table),
+                                  REFUSED_TIMED_OUT, false);
     session_fail(world, run, REFUSED_TIMED_OUT);
 }
 

@@ -12,14 +12,14 @@
 void sentinel_ip_add(struct text *text, const struct world *world, uint32_t component, bool app)
 {
     if (app)
-        served_ip_add(text, world, component);
+        external_ports_ip_add(text, world, component);
     else
         text_add_ip(text, tcp_address(world, component_at(world, component)->machine));
 }
 
 uint32_t sentinel_port(const struct world *world, uint32_t component, bool app)
 {
-    uint16_t served = app ? served_port(world, component) : 0;
+    uint16_t served = app ? external_ports_port(world, component) : 0;
     return served != 0 ? served : store_port(world, component);
 }
 

@@ -41,7 +41,7 @@ void monitor_remove(struct sentinel_query *query)
 static uint32_t store_named(const struct sentinel_query *query, int64_t port)
 {
     const char *host = sentinel_word(query, 3);
-    uint32_t served = served_component(query->world, (uint16_t)port);
+    uint32_t served = external_ports_component(query->world, (uint16_t)port);
     bool local = strcmp(host, "127.0.0.1") == 0 || strcmp(host, "localhost") == 0;
     bool its = query->told == NULL && local && served != 0 &&
                component_at(query->world, served)->kind == KIND_STORE;

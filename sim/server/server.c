@@ -125,7 +125,7 @@ static bool server_values(struct world *world, uint32_t id, const uint64_t *valu
     const struct server *v = server_of(world, id);
     if (!calls_check(world, id, values, error) || !bus_check(world, id, values, error) ||
         !sessions_check(world, id, values, error) || !catch_up_check(world, id, values, error) ||
-        !cures_check(world, values, SERVER_CURES, error))
+        !mitigations_check(world, values, SERVER_CURES, error))
         return false;
     if (!component_at(world, id)->up || (v->connections == 0 && work_idle(world, id)))
         return true;
@@ -146,7 +146,7 @@ static void server_init(struct world *world, uint32_t id)
     server_of(world, id)->spoiled.draws = stream_of(world->seed, name, "spoiled");
     admit_begin(world, id);
     pools_init(world, id, SERVER_POOL, SERVER_CONNECT_TIMEOUT, SERVER_EVENT_POOL);
-    cures_init(world, id, SERVER_CURES, SERVER_RETRY, SERVER_EVENT_CURE);
+    mitigations_init(world, id, SERVER_CURES, SERVER_RETRY, SERVER_EVENT_CURE);
     calls_init(world, id, SERVER_EVENT_CALL);
     call_targets_reserve(world, id, POOLS);
     runs_init(world, id, SERVER_EVENT_RUN);
@@ -183,7 +183,7 @@ static void server_start(struct world *world, uint32_t id)
     admit_begin(world, id);
     heap_start(world, id);
     work_begin(world, id);
-    cures_start(world, id);
+    mitigations_start(world, id);
     calls_read(world, id);
     lifetime_begin(world, id);
 }
@@ -305,7 +305,7 @@ COLD static void other_event(struct world *world, uint32_t id, const struct even
         server_of(world, id)->admission.timer = 0;
         break;
     case SERVER_EVENT_CURE:
-        cures_event(world, id, event);
+        mitigations_event(world, id, event);
         break;
     case SERVER_EVENT_SCANNED:
         stomp_queue_outbound(world, id, event->payload.u32[0]);
@@ -377,7 +377,7 @@ static void server_changed(struct world *world, uint32_t id, unsigned parameter)
     if (parameter == SERVER_CALLS_CONNECTIONS || parameter == SERVER_POOL + POOL_MAXIMUM_SIZE)
         server_of(world, id)->sized_by_calls = parameter == SERVER_CALLS_CONNECTIONS;
     usual_read(world, id);
-    cures_changed(world, id, parameter);
+    mitigations_changed(world, id, parameter);
     calls_read(world, id);
     calls_changed(world, id, parameter);
     if (parameter == SERVER_ACCEPT_COUNT || parameter == SERVER_HTTP)
@@ -434,7 +434,7 @@ static const char *server_metric_named(unsigned metric)
 {
     if (server_metrics[metric].read == bus_read_state)
         return BUS_STATES;
-    return server_metrics[metric].read == cure_read_state ? BREAKER_STATES : NULL;
+    return server_metrics[metric].read == mitigation_read_state ? BREAKER_STATES : NULL;
 }
 
 const struct kind server_kind = {

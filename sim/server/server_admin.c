@@ -36,7 +36,7 @@ bool server_tell(struct world *world, uint32_t id, const struct command *words, 
     }
     if (words->count == 2 && strcmp(command_word(words, 0), "GET") == 0 &&
         strcmp(command_word(words, 1), "/actuator/circuitbreakers") == 0) {
-        cures_add_actuator(answer, world, id);
+        mitigations_add_actuator(answer, world, id);
         return true;
     }
     if (jvm_tell(world, id, words, answer))

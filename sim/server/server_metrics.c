@@ -259,7 +259,7 @@ const struct metric server_metrics[] = {
      "queue_timeout이나 concurrency_limit으로 차단한(503) 요청 수", .sense = SENSE_HARM},
     {"limit_now", UNIT_COUNT, METRIC_GAUGE, 0, read_limit, "Current value of concurrency_limit",
      "concurrency_limit의 현재 한도", .sense = SENSE_NEUTRAL},
-    CURE_METRIC_ROWS,
+    MITIGATION_METRIC_ROWS,
     {"cache_hit_rate", UNIT_PERCENT, METRIC_GAUGE, 0, shorthand_read_hit_rate,
      "Cache hit rate in the last second", "최근 1초간의 캐시 적중률", .sense = SENSE_BENEFIT},
     {"stale_reads", UNIT_COUNT, METRIC_COUNTER, 0, shorthand_read_stale_reads,

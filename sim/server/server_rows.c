@@ -295,8 +295,8 @@ const struct parameter server_parameters[] = {
          "호출이 거절되거나 실패해도 정상 응답합니다. calls_optional=yes와 같습니다"},
     [SERVER_CONNECT_TIMEOUT] = POOL_CONNECT_TIMEOUT_ROW,
     POOL_PARAMETER_ROWS(SERVER_POOL),
-    CURE_PARAMETER_ROWS(SERVER_CURES),
-    CURE_RETRY_ROWS(SERVER_RETRY),
+    MITIGATION_PARAMETER_ROWS(SERVER_CURES),
+    MITIGATION_RETRY_ROWS(SERVER_RETRY),
     [SERVER_RETRY_ATTEMPTS] = REDISSON_RETRY_ROW,
     [SERVER_CACHE_TIMEOUT] =
         {"cache_timeout", UNIT_DURATION, US_NS, YEAR_NS, "default", "default=0", true,

@@ -283,11 +283,11 @@ static inline struct channel *channel_at(const struct world *world, const struct
 {
     return (struct channel *)rows_at(&world->region, &v->channels, sizeof(struct channel), channel);
 }
-static inline struct audience *audience_at(const struct world *world, const struct server *v,
-                                           uint32_t audience)
+static inline struct connected_users *audience_at(const struct world *world, const struct server *v,
+                                                  uint32_t audience)
 {
-    return (struct audience *)rows_at(&world->region, &v->audiences, sizeof(struct audience),
-                                      audience);
+    return (struct connected_users *)rows_at(&world->region, &v->audiences,
+                                             sizeof(struct connected_users), audience);
 }
 static inline struct job *job_at(const struct world *world, const struct server *v, uint32_t job)
 {

@@ -92,8 +92,9 @@ static bool travels(struct probe *probe, uint32_t from, uint32_t to, uint64_t *t
     if (from == to)
         return true;
     uint64_t wire_ns = way && way->free_ns > world->now_ns ? way->free_ns - world->now_ns : 0;
-    uint64_t card_ns = card_wait_ns(world, from, CARD_OUT);
-    *time_ns += (wire_ns > card_ns ? wire_ns : card_ns) + card_wait_ns(world, to, CARD_IN) +
+    uint64_t card_ns = network_card_wait_ns(world, from, NETWORK_CARD_OUT);
+    *time_ns += (wire_ns > card_ns ? wire_ns : card_ns) +
+                network_card_wait_ns(world, to, NETWORK_CARD_IN) +
                 stream_below(&probe->draws, values[LINK_JITTER] + 1);
     return !stream_chance(&probe->draws, values[LINK_LOSS], 100 * PERCENT_ONE);
 }

@@ -222,14 +222,14 @@ bool shell_nstat(const struct shell_run *run)
     return run->words->count == 1;
 }
 
-static void traffic_row(struct text *text, const struct card_traffic *traffic)
+static void traffic_row(struct text *text, const struct network_card_traffic *traffic)
 {
     SAY(text, "    {10}{8}      0{8}       0       0 \n", N(traffic->bytes), N(traffic->packets),
         N(traffic->dropped));
 }
 
-static void traffic_rows(struct text *text, const struct card_traffic *in,
-                         const struct card_traffic *out)
+static void traffic_rows(struct text *text, const struct network_card_traffic *in,
+                         const struct network_card_traffic *out)
 {
     text_add(text, "    RX:  bytes packets errors dropped  missed   mcast           \n");
     traffic_row(text, in);
@@ -240,12 +240,13 @@ static void traffic_rows(struct text *text, const struct card_traffic *in,
 static void link_add(const struct shell_run *run, bool card, bool addresses, bool traffic)
 {
     const struct world *world = run->world;
-    const struct card_traffic *both = state_of(world, run->machine)->card.traffic;
-    struct card_traffic loopback = {0};
+    const struct network_card_traffic *both = state_of(world, run->machine)->card.traffic;
+    struct network_card_traffic loopback = {0};
     uint32_t own = way_find(world, run->machine, run->machine);
     uint32_t address = tcp_address(world, run->machine);
     if (own != 0)
-        loopback = (struct card_traffic){way_at(world, own)->packets, way_at(world, own)->bytes, 0};
+        loopback = (struct network_card_traffic){way_at(world, own)->packets,
+                                                 way_at(world, own)->bytes, 0};
     SAY(run->text, "{} {}group default qlen 1000\n    link/{}",
         W(card ? "2: eth0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc fq_codel state UP"
                : "1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue state UNKNOWN"),
@@ -257,8 +258,8 @@ static void link_add(const struct shell_run *run, bool card, bool addresses, boo
         SAY(run->text, "    inet {a}/8 scope {}\n       valid_lft forever preferred_lft forever\n",
             N(card ? address : 0x7f000001), W(card ? "global eth0" : "host lo"));
     if (traffic)
-        traffic_rows(run->text, card ? &both[CARD_IN] : &loopback,
-                     card ? &both[CARD_OUT] : &loopback);
+        traffic_rows(run->text, card ? &both[NETWORK_CARD_IN] : &loopback,
+                     card ? &both[NETWORK_CARD_OUT] : &loopback);
 }
 
 bool shell_ip(const struct shell_run *run)

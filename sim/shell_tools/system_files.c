@@ -34,8 +34,8 @@ static void meminfo_add(const struct shell_run *run)
         N(ram.total >> 10), N(ram.free >> 10), N((ram.total - ram.used) >> 10), N(ram.cache >> 10));
 }
 
-static void device_add(struct text *text, const char *name, const struct card_traffic *in,
-                       const struct card_traffic *out)
+static void device_add(struct text *text, const char *name, const struct network_card_traffic *in,
+                       const struct network_card_traffic *out)
 {
     SAY(text, "{6}: {7} {7}    0 {4}    0     0          0         0 ", W(name), N(in->bytes),
         N(in->packets), N(in->dropped));
@@ -45,19 +45,19 @@ static void device_add(struct text *text, const char *name, const struct card_tr
 
 static void devices_add(const struct shell_run *run)
 {
-    const struct card_traffic *both = state_of(run->world, run->machine)->card.traffic;
+    const struct network_card_traffic *both = state_of(run->world, run->machine)->card.traffic;
     uint32_t own = way_find(run->world, run->machine, run->machine);
-    struct card_traffic loopback = {0};
+    struct network_card_traffic loopback = {0};
     if (own != 0)
-        loopback = (struct card_traffic){way_at(run->world, own)->packets,
-                                         way_at(run->world, own)->bytes, 0};
+        loopback = (struct network_card_traffic){way_at(run->world, own)->packets,
+                                                 way_at(run->world, own)->bytes, 0};
     text_add(
         run->text,
         "Inter-|   Receive                                                |  Transmit\n"
         " face |bytes    packets errs drop fifo frame compressed multicast|bytes    packets errs "
         "drop fifo colls carrier compressed\n");
     device_add(run->text, "lo", &loopback, &loopback);
-    device_add(run->text, "eth0", &both[CARD_IN], &both[CARD_OUT]);
+    device_add(run->text, "eth0", &both[NETWORK_CARD_IN], &both[NETWORK_CARD_OUT]);
 }
 
 static void status_add(struct text *text, const struct process *p)

@@ -6,7 +6,7 @@
 #define SOCKET_OF_POSTGRES "\"/var/run/postgresql/.s.PGSQL.5432\""
 
 /* In `persons`, at the place of the session. */
-struct person {
+struct admin_session {
     uint32_t pid; /* 0: nobody */
     uint16_t type, table;
     uint16_t error; /* of the last answer */
@@ -14,7 +14,8 @@ struct person {
     uint8_t commits;
 };
 
-static struct person *person_at(const struct world *world, uint32_t id, uint32_t session)
+static struct admin_session *admin_session_at(const struct world *world, uint32_t id,
+                                              uint32_t session)
 {
     const struct vector *persons = &sql_of(world, id)->persons;
     return session < persons->count ? vector_at(&world->region, persons, session) : NULL;
@@ -22,12 +23,12 @@ static struct person *person_at(const struct world *world, uint32_t id, uint32_t
 
 static void leave_soon(struct world *world, uint32_t id, uint32_t session)
 {
-    struct payload payload = {.u32 = {session, person_at(world, id, session)->pid}};
-    world_after(world, 0, id, PERSON_EVENT, &payload);
+    struct payload payload = {.u32 = {session, admin_session_at(world, id, session)->pid}};
+    world_after(world, 0, id, ADMIN_SESSION_EVENT, &payload);
 }
 
-void person_error_add(struct text *text, const struct world *world, uint32_t id,
-                      enum sql_error error, uint32_t table)
+void admin_session_error_add(struct text *text, const struct world *world, uint32_t id,
+                             enum sql_error error, uint32_t table)
 {
     enum sql_dialect dialect = sql_dialect_of(world, id);
     if (dialect != SQL_POSTGRES)
@@ -46,7 +47,7 @@ static void refusal_add(struct text *text, const struct world *world, uint32_t i
         text_add(text,
                  "psql: error: connection to server on socket " SOCKET_OF_POSTGRES " failed: ");
     if (why == SQL_TOO_MANY || (why != SQL_FINE && dialect == SQL_POSTGRES))
-        person_error_add(text, world, id, why, 0);
+        admin_session_error_add(text, world, id, why, 0);
     else if (dialect == SQL_POSTGRES)
         text_add(text,
                  "No such file or directory\n"
@@ -59,7 +60,7 @@ static void refusal_add(struct text *text, const struct world *world, uint32_t i
                              "'/run/mysqld/mysqld.sock' (2)\n");
 }
 
-uint32_t person_log_in(struct world *world, uint32_t id, struct text *answer)
+uint32_t admin_session_log_in(struct world *world, uint32_t id, struct text *answer)
 {
     enum sql_error why = SQL_FINE;
     uint32_t session = component_at(world, id)->up ? sql_session_open(world, id, 0, &why) : 0;
@@ -83,27 +84,29 @@ static bool stays(unsigned type)
 
 /* The default duration is that of a change to the catalog. A longer ALTER has to process the rows,
  * which MySQL does online unless it is told otherwise. */
-static uint64_t alter_lock_of(const struct sql *db, const struct person_wish *wish)
+static uint64_t alter_lock_of(const struct sql *db, const struct admin_session_wish *wish)
 {
     if (db->dialect == SQL_POSTGRES || wish->lock == LOCK_EXCLUSIVE)
         return 0;
-    return wish->lock != 0 || wish->takes_ns <= PERSON_ALTER_NS ? wish->lock : LOCK_UPGRADABLE;
+    return wish->lock != 0 || wish->takes_ns <= ADMIN_SESSION_ALTER_NS ? wish->lock
+                                                                       : LOCK_UPGRADABLE;
 }
 
-uint32_t person_begin(struct world *world, uint32_t id, const struct person_wish *wish,
-                      struct text *answer)
+uint32_t admin_session_begin(struct world *world, uint32_t id,
+                             const struct admin_session_wish *wish, struct text *answer)
 {
     struct sql *db = sql_of(world, id);
-    uint32_t session = person_log_in(world, id, answer);
+    uint32_t session = admin_session_log_in(world, id, answer);
     if (session == 0) {
         trace(world, id, TRACE_SQL_TURNED_AWAY, 0, 0);
         return 0;
     }
-    if (!vector_reach(&world->region, &db->persons, session, sizeof(struct person)))
+    if (!vector_reach(&world->region, &db->persons, session, sizeof(struct admin_session)))
         return 0;
     uint32_t pid = sql_session(world, db, session)->pid;
     sql_session(world, db, session)->person = session;
-    *person_at(world, id, session) = (struct person){pid, wish->type, wish->table, SQL_FINE, 0, 0};
+    *admin_session_at(world, id, session) =
+        (struct admin_session){pid, wish->type, wish->table, SQL_FINE, 0, 0};
     struct message question = sql_message(sql_dialect_of(world, id), (enum sql_type)wish->type);
     question.flags |= stays(wish->type) ? SQL_BEGINS : 0;
     question.sql.key = wish->type == SQL_ALTER ? alter_lock_of(db, wish) : wish->key;
@@ -112,7 +115,7 @@ uint32_t person_begin(struct world *world, uint32_t id, const struct person_wish
     trace(world, id, trace_of(wish->type), pid, wish->table);
     locks_set_timeout(world, id, session, wish->lock_timeout_ns);
     sql_session_ask(world, id, session, &question);
-    enum sql_error why = (enum sql_error)person_at(world, id, session)->error;
+    enum sql_error why = (enum sql_error)admin_session_at(world, id, session)->error;
     const char *const statement[4] = {wish->type == SQL_ALTER  ? "ALTER TABLE"
                                       : wish->type == SQL_DROP ? "DROP TABLE"
                                                                : "LOCK TABLE"};
@@ -120,22 +123,22 @@ uint32_t person_begin(struct world *world, uint32_t id, const struct person_wish
         text_add_template(answer, "ERROR:  cannot execute {0} in a read-only transaction\n",
                           statement);
     else if (why != SQL_FINE)
-        person_error_add(answer, world, id, why, wish->table);
+        admin_session_error_add(answer, world, id, why, wish->table);
     sql_settle(world, id);
     return why == SQL_FINE ? pid : 0;
 }
 
-void person_leave(struct world *world, uint32_t id, uint32_t pid)
+void admin_session_leave(struct world *world, uint32_t id, uint32_t pid)
 {
     for (uint32_t session = 1; session < sql_of(world, id)->persons.count; session++)
-        if (person_at(world, id, session)->pid == pid)
+        if (admin_session_at(world, id, session)->pid == pid)
             leave_soon(world, id, session);
 }
 
-void person_answered(struct world *world, uint32_t id, uint32_t session,
-                     const struct message *answer)
+void admin_session_answered(struct world *world, uint32_t id, uint32_t session,
+                            const struct message *answer)
 {
-    struct person *person = person_at(world, id, session);
+    struct admin_session *person = admin_session_at(world, id, session);
     if (person == NULL || person->pid == 0)
         return;
     bool failed = answer->type == SQL_ERROR;
@@ -157,10 +160,10 @@ void person_answered(struct world *world, uint32_t id, uint32_t session,
         leave_soon(world, id, session);
 }
 
-void person_event(struct world *world, uint32_t id, const struct event *event)
+void admin_session_event(struct world *world, uint32_t id, const struct event *event)
 {
     uint32_t session = event->payload.u32[0], pid = event->payload.u32[1];
-    struct person *person = person_at(world, id, session);
+    struct admin_session *person = admin_session_at(world, id, session);
     if (person == NULL || person->pid != pid)
         return;
     if (sql_session(world, sql_of(world, id), session)->pid != pid) {

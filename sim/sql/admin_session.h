@@ -5,10 +5,10 @@
 
 #include "sim/net/sql.h"
 
-#define PERSON_EVENT    201
-#define PERSON_ALTER_NS (10 * MS_NS) /* unless it is said */
+#define ADMIN_SESSION_EVENT    201
+#define ADMIN_SESSION_ALTER_NS (10 * MS_NS) /* unless it is said */
 
-struct person_wish {
+struct admin_session_wish {
     uint64_t key;             /* of SQL_SELECT and SQL_UPDATE */
     uint64_t takes_ns;        /* of SQL_ALTER */
     uint64_t lock_timeout_ns; /* 0: the database's */
@@ -20,21 +20,21 @@ struct person_wish {
 
 /* Logs in and sends the statement; returns the session's pid.  `answer` gets what the client prints
  * at once: 0 after a refusal or an error. */
-uint32_t person_begin(struct world *world, uint32_t id, const struct person_wish *wish,
-                      struct text *answer);
+uint32_t admin_session_begin(struct world *world, uint32_t id,
+                             const struct admin_session_wish *wish, struct text *answer);
 /* The session commits and ends; if it still waits, it gives up.  Nothing, if it is gone. */
-void person_leave(struct world *world, uint32_t id, uint32_t pid);
+void admin_session_leave(struct world *world, uint32_t id, uint32_t pid);
 
 /* A new session; 0: `answer` has what psql or mysql prints when it cannot log in. */
-uint32_t person_log_in(struct world *world, uint32_t id, struct text *answer);
+uint32_t admin_session_log_in(struct world *world, uint32_t id, struct text *answer);
 /* An error of the database, as these print it. */
-void person_error_add(struct text *text, const struct world *world, uint32_t id,
-                      enum sql_error error, uint32_t table);
+void admin_session_error_add(struct text *text, const struct world *world, uint32_t id,
+                             enum sql_error error, uint32_t table);
 
 /* What the database tells.  A person's number is that of the session. */
-void person_answered(struct world *world, uint32_t id, uint32_t session,
-                     const struct message *answer);
-void person_event(struct world *world, uint32_t id, const struct event *event);
+void admin_session_answered(struct world *world, uint32_t id, uint32_t session,
+                            const struct message *answer);
+void admin_session_event(struct world *world, uint32_t id, const struct event *event);
 void persons_gone(struct world *world, uint32_t id);
 
 #endif

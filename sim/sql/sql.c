@@ -37,7 +37,7 @@ static void happens_to_others(struct world *world, uint32_t id, unsigned what,
     if (what < LOCKS_EVENT) {
         replication_event(world, id, &event);
     } else if (what > LOCKS_EVENT) {
-        person_event(world, id, &event);
+        admin_session_event(world, id, &event);
     } else {
         const enum lock_end end = locks_event(world, id, &event, &session);
         if (end != 0)

@@ -317,8 +317,9 @@ static inline bool sql_serves(const struct sql *db)
 
 /* An administrator's session without a socket; 0: *why not. */
 uint32_t sql_session_open(struct world *world, uint32_t id, uint32_t person, enum sql_error *why);
-/* A question to an idle one.  The answer comes to person_answered, maybe from within; so does an
- * error with SQL_FATAL, after which the session is gone.  A crash says nothing: persons_gone. */
+/* A question to an idle one.  The answer comes to admin_session_answered, maybe from within; so
+ * does an error with SQL_FATAL, after which the session is gone.  A crash says nothing:
+ * persons_gone. */
 void sql_session_ask(struct world *world, uint32_t id, uint32_t session,
                      const struct message *question);
 /* pg_cancel_backend, KILL QUERY: the statement fails; false: none runs, or it is past that. */

@@ -134,7 +134,7 @@ static void ends_now(struct world *world, uint32_t id, uint32_t session, enum sq
     if (s.applier != 0)
         replication_answered(world, id, session, &error);
     else if (s.peer == 0)
-        person_answered(world, id, s.person, &error);
+        admin_session_answered(world, id, s.person, &error);
     life_session_left(world, id);
 }
 
@@ -190,7 +190,7 @@ void session_answer(struct world *world, uint32_t id, uint32_t session,
         return;
     }
     if (s->peer == 0) {
-        person_answered(world, id, s->person, answer);
+        admin_session_answered(world, id, s->person, answer);
         return;
     }
     if (s->socket != 0)

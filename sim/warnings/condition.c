@@ -249,7 +249,7 @@ static uint64_t summand(const struct subject *subject, const char *word, enum un
         return row < 0 ? UINT64_MAX : parameter_get(world, id, (unsigned)row);
     }
     bool counts_brokers = strcmp(word, "@brokers") == 0;
-    for (uint32_t id = 0; counts_brokers && (id = log_next(world, subject->id, id)) != 0;)
+    for (uint32_t id = 0; counts_brokers && (id = kafka_broker_next(world, subject->id, id)) != 0;)
         number++;
     if (!counts_brokers)
         value_parse(word, *unit, NULL, &number, &(struct error){0});

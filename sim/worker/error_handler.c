@@ -59,7 +59,7 @@ static void record_skip(struct world *world, uint32_t id, uint32_t task)
     assert(failed != NULL);
     give_up(world, id, record.write, failed->attempts);
     failed->attempts = 0;
-    if (!track_is_done_in(world, group, record.write))
+    if (!message_tracking_is_done_in(world, group, record.write))
         skipped_set(world, group, record.write, true);
     listener_seek(world, id, task, false);
     poll_done(world, id, record.connection, record.tag, record.epoch);

@@ -16,25 +16,26 @@ uint64_t group_backlog(const struct world *world, uint32_t id, uint32_t broker)
 {
     uint32_t group = worker_of(world, id)->reader.group;
     uint64_t backlog = 0;
-    struct places polled = {0};
+    struct partition_set polled = {0};
     for (uint32_t member = 0; (member = member_next(world, group, member)) != 0;) {
         const struct reader *r = &worker_of(world, member)->reader;
         if (component_at(world, member)->paused || r->must_join != 0)
             continue; /* Whoever takes over its partitions starts at the committed offsets. */
         backlog += worker_of(world, member)->waiting_count;
         for (uint32_t i = 0; i < r->parts.count; i++) {
-            uint32_t place = r->fetcher.first + i, leader = log_best_of(world, broker, place);
-            if (leader == 0 || places_has(&polled, place) ||
+            uint32_t place = r->fetcher.first + i,
+                     leader = kafka_broker_best_of(world, broker, place);
+            if (leader == 0 || partition_set_has(&polled, place) ||
                 fetcher_part(world, &r->fetcher, place)->position != POSITION_KNOWN)
                 continue;
             const struct reader_part *part = vector_at(&world->region, &r->parts, i);
-            uint64_t high = replica_at(world, log_of(world, leader), place)->high;
+            uint64_t high = replica_at(world, kafka_broker_of(world, leader), place)->high;
             backlog += high > part->polled ? high - part->polled : 0;
-            places_add(&polled, place);
+            partition_set_add(&polled, place);
         }
     }
     bool earliest = parameter_get(world, id, WORKER_OFFSET_RESET) == RESET_EARLIEST;
-    return backlog + log_lag(world, broker, group, earliest, &polled);
+    return backlog + kafka_broker_lag(world, broker, group, earliest, &polled);
 }
 
 /* --- skipped records -------------------------------------------------------------------------- */
@@ -61,7 +62,7 @@ static void find_skipped(struct world *world, uint32_t id, const struct replica 
     uint64_t before = group_skipped(world, group);
     for (uint64_t at = log->start; at < offset; at++) {
         uint32_t write = log_record(world, replica_record(world, log, at))->write;
-        if (write != 0 && !track_is_done_in(world, group, write))
+        if (write != 0 && !message_tracking_is_done_in(world, group, write))
             skipped_set(world, group, write, true);
     }
     uint64_t after = group_skipped(world, group);
@@ -77,9 +78,9 @@ void group_check_position(struct world *world, uint32_t id, uint32_t broker, uin
                           uint64_t offset, uint32_t previous)
 {
     if (broker == 0 || component_at(world, broker)->kind != KIND_KAFKA ||
-        place >= log_of(world, broker)->replicas.count)
+        place >= kafka_broker_of(world, broker)->replicas.count)
         return;
-    const struct replica *log = replica_at(world, log_of(world, broker), place);
+    const struct replica *log = replica_at(world, kafka_broker_of(world, broker), place);
     offset = offset < replica_end(log) ? offset : replica_end(log);
     if (offset > log->start && replica_record(world, log, offset - 1) != previous)
         find_skipped(world, id, log, place, offset);

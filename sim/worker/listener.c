@@ -107,7 +107,7 @@ static void listener_commit(struct world *world, struct reader *r, uint32_t thre
 {
     listener_at(world, r, thread)->commit_ns = world->now_ns;
     for (uint32_t i = thread; r->undone.count != 0 && i < r->parts.count; i += r->listeners.count)
-        if (places_has(&r->undone, r->fetcher.first + i))
+        if (partition_set_has(&r->undone, r->fetcher.first + i))
             poll_part_done(world, r, r->fetcher.first + i);
 }
 
@@ -165,7 +165,7 @@ static void seek_to(struct world *world, struct reader *r, const struct task *ta
     partition->polled_epoch = fetched->epoch = task->epoch;
     partition->rewound = 1;
     partition->committed = KAFKA_NO_OFFSET; /* commit=before waits for a commit after each poll. */
-    places_add(&r->undone, place);
+    partition_set_add(&r->undone, place);
     fetcher_changed(world, &r->fetcher, &r->view, place);
 }
 

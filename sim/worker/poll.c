@@ -23,8 +23,8 @@ void poll_forget(struct world *world, uint32_t id)
     vector_clear(&world->region, &r->records);
     vector_clear(&world->region, &r->listeners);
     fetcher_forget(world, &r->fetcher);
-    places_clear(&r->undone);
-    places_clear(&r->uncommitted);
+    partition_set_clear(&r->undone);
+    partition_set_clear(&r->uncommitted);
     r->first = r->committing = r->holds = 0;
 }
 
@@ -68,7 +68,7 @@ static void part_begin(struct world *world, struct reader *r, uint32_t place, ui
                                                          .committed = committed,
                                                          .polled_epoch = epoch,
                                                          .done_epoch = epoch};
-    places_add(&r->uncommitted, place);
+    partition_set_add(&r->uncommitted, place);
 }
 
 static void check_seek(struct world *world, uint32_t id, uint32_t place, uint64_t offset)
@@ -134,7 +134,7 @@ static void part_truncated(struct world *world, uint32_t id, const struct kafka_
     component_log(world, id, line.at);
     part->polled = got->offset;
     part->polled_epoch = got->epoch;
-    places_add(&r->undone, got->place);
+    partition_set_add(&r->undone, got->place);
 }
 
 static void part_fetched(struct world *world, uint32_t id, const struct kafka_part *got,
@@ -161,14 +161,14 @@ static void part_fetched(struct world *world, uint32_t id, const struct kafka_pa
 void poll_fetched(struct world *world, uint32_t id, uint32_t from, const struct message *what)
 {
     struct reader *r = reader_of(world, id);
-    const struct places *asked = fetcher_asked(world, &r->fetcher, from);
+    const struct partition_set *asked = fetcher_asked(world, &r->fetcher, from);
     if (asked == NULL)
         return;
     for (uint32_t at = 0; r->stage == READER_READS && at < what->payload_bytes;) {
         const struct kafka_part *got =
             (const void *)((const unsigned char *)payload_of(world, what) + at);
         at += kafka_part_bytes(got->count);
-        if (!places_has(asked, got->place))
+        if (!partition_set_has(asked, got->place))
             continue;
         const uint32_t *records = (const uint32_t *)(const void *)(got + 1);
         struct reader_part *part = reader_part(world, r, got->place);
@@ -192,7 +192,7 @@ void poll_uncommitted(struct world *world, uint32_t id)
     r->committing = 0;
     for (uint32_t place = r->fetcher.first; place < r->fetcher.first + r->parts.count; place++) {
         reader_part(world, r, place)->committed = KAFKA_NO_OFFSET;
-        places_add(&r->uncommitted, place);
+        partition_set_add(&r->uncommitted, place);
     }
 }
 
@@ -201,23 +201,24 @@ void poll_commit(struct world *world, uint32_t id)
     struct reader *r = reader_of(world, id);
     if (r->uncommitted.count == 0 || r->committing != 0)
         return;
-    PLACES_EACH (place, &r->uncommitted)
-        if (fetcher_part(world, &r->fetcher, place)->position != POSITION_KNOWN ||
-            reader_part(world, r, place)->done == reader_part(world, r, place)->committed)
-            places_drop(&r->uncommitted, place);
+    PARTITION_SET_EACH(place, &r->uncommitted)
+    if (fetcher_part(world, &r->fetcher, place)->position != POSITION_KNOWN ||
+        reader_part(world, r, place)->done == reader_part(world, r, place)->committed)
+        partition_set_drop(&r->uncommitted, place);
     struct message commit = kafka_message(KAFKA_COMMIT);
     uint32_t count = r->uncommitted.count;
     struct kafka_position *row =
         count == 0 ? NULL : payload_write(world, &commit, count * (uint32_t)sizeof *row);
     if (row == NULL)
         return;
-    PLACES_EACH (place, &r->uncommitted) {
+    PARTITION_SET_EACH(place, &r->uncommitted)
+    {
         struct reader_part *part = reader_part(world, r, place);
         *row++ = (struct kafka_position){
             .place = place, .epoch = part->done_epoch, .offset = part->done};
         part->committed = part->done;
     }
-    places_clear(&r->uncommitted);
+    partition_set_clear(&r->uncommitted);
     commit.bytes += 30 * count;
     if (reader_say(world, id, &commit, true))
         r->committing = view_leader(world, &r->view, 0);
@@ -262,8 +263,8 @@ void poll_done(struct world *world, uint32_t id, uint32_t place, uint64_t offset
     if (part == NULL || parameter_get(world, id, WORKER_COMMIT) != COMMIT_AFTER)
         return;
     part_advance(part, offset + 1, epoch);
-    places_add(&r->undone, place);
-    places_add(&r->uncommitted, place);
+    partition_set_add(&r->undone, place);
+    partition_set_add(&r->uncommitted, place);
     poll_commit(world, id);
 }
 
@@ -271,8 +272,8 @@ void poll_part_done(const struct world *world, struct reader *r, uint32_t place)
 {
     struct reader_part *part = reader_part(world, r, place);
     part_advance(part, part->polled, part->polled_epoch);
-    places_add(&r->uncommitted, place);
-    places_drop(&r->undone, place);
+    partition_set_add(&r->uncommitted, place);
+    partition_set_drop(&r->undone, place);
 }
 
 void poll_keep_undone(const struct world *world, struct reader *r, const struct task *task)
@@ -282,13 +283,13 @@ void poll_keep_undone(const struct world *world, struct reader *r, const struct 
         return;
     part->done = task->tag;
     part->done_epoch = task->epoch;
-    places_add(&r->undone, task->connection);
+    partition_set_add(&r->undone, task->connection);
 }
 
 static void all_polled_is_done(const struct world *world, struct reader *r)
 {
-    PLACES_EACH (place, &r->undone)
-        poll_part_done(world, r, place);
+    PARTITION_SET_EACH(place, &r->undone)
+    poll_part_done(world, r, place);
 }
 
 /* --- polling ---------------------------------------------------------------------------------- */
@@ -298,7 +299,7 @@ uint32_t poll_take(struct world *world, uint32_t id, const struct reader_record 
     struct reader *r = reader_of(world, id);
     reader_part(world, r, record->place)->polled = record->offset + 1;
     reader_part(world, r, record->place)->polled_epoch = record->epoch;
-    places_add(&r->undone, record->place);
+    partition_set_add(&r->undone, record->place);
     if (--fetcher_part(world, &r->fetcher, record->place)->buffered == 0)
         fetcher_changed(world, &r->fetcher, &r->view, record->place);
     return tasks_read(world, id, record);

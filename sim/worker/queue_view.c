@@ -134,10 +134,10 @@ uint64_t queue_waits_since(const struct world *world, uint32_t home, uint32_t wo
     uint64_t line_ns = TIME_NEVER, hands_ns = TIME_NEVER;
     for (uint32_t i = b->ready.first; i != 0 && line_ns == TIME_NEVER;
          i = entry_at(world, b, i)->after)
-        line_ns = track_waits_since(world, entry_at(world, b, i)->write);
+        line_ns = message_tracking_waits_since(world, entry_at(world, b, i)->write);
     for (uint32_t i = w->waiting.first; i != 0 && hands_ns == TIME_NEVER;) {
         const struct task *task = vector_at(&world->region, &w->tasks, i - 1);
-        hands_ns = track_waits_since(world, task->write);
+        hands_ns = message_tracking_waits_since(world, task->write);
         i = task->after;
     }
     return line_ns < hands_ns ? line_ns : hands_ns;

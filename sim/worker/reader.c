@@ -242,8 +242,8 @@ void reader_start(struct world *world, uint32_t id)
     uint32_t broker = component_named(world, parameter_text(world, id, WORKER_FROM), 0);
     const char *group = parameter_text(world, id, WORKER_GROUP);
     view_begin(world, id, &r->view);
-    r->group = log_group(world, broker == 0 ? "" : log_cluster(world, broker),
-                         group[0] != 0 ? group : component_at(world, id)->name);
+    r->group = kafka_broker_group(world, broker == 0 ? "" : kafka_broker_cluster(world, broker),
+                                  group[0] != 0 ? group : component_at(world, id)->name);
     r->stage = READER_OUT;
     r->join_ns = r->polled_ns = world->now_ns;
     view_look(world, id, &r->view, parameter_text(world, id, WORKER_FROM));

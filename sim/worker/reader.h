@@ -68,8 +68,8 @@ struct reader {
     uint64_t polled_ns, beat_ns, commit_ns, join_ns;
     uint64_t recommit; /* 1: the next auto-commit includes the offsets that have not changed */
     struct fetcher fetcher;
-    struct places undone;      /* parts whose `polled` and `done` may differ */
-    struct places uncommitted; /* parts whose `done` and `committed` may differ */
+    struct partition_set undone;      /* parts whose `polled` and `done` may differ */
+    struct partition_set uncommitted; /* parts whose `done` and `committed` may differ */
 };
 
 /* Returns NULL if the reader does not have that partition. */

@@ -38,7 +38,7 @@ COLD static void connects(struct world *world, uint32_t id)
     w->beats = 0;
     connector_open(world, &by, &w->on);
     if (w->on.socket != 0) {
-        track_open(world, w->on.socket);
+        message_tracking_open(world, w->on.socket);
         later(world, id, HANDSHAKE_NS, WORKER_EVENT_HANDSHAKE, w->connections);
     } else {
         later(world, id, parameter_get(world, id, WORKER_RECOVERY), WORKER_EVENT_CONNECT,
@@ -57,7 +57,7 @@ COLD static void cut_off(struct world *world, uint32_t id)
     bool more = w->state == WORKER_CONNECTS && component_named(world, from, ++w->tried) != 0;
     if (w->state == WORKER_CONSUMES)
         trace(world, id, TRACE_CONNECTION_LOST, w->on.to, 0);
-    track_over(world, w->on.socket, TRACK_TO_WORKER);
+    message_tracking_over(world, w->on.socket, MESSAGE_TRACKING_TO_WORKER);
     w->on.socket = 0;
     tasks_cut_off(world, id);
     if (w->state == WORKER_ENDS) {
@@ -183,7 +183,7 @@ static void gone(struct world *world, uint32_t id)
 {
     struct worker *w = worker_of(world, id);
     if (w->on.socket != 0)
-        track_over(world, w->on.socket, TRACK_TO_WORKER);
+        message_tracking_over(world, w->on.socket, MESSAGE_TRACKING_TO_WORKER);
     w->on = (struct connector){0};
     w->state = WORKER_DOWN;
     if (w->reads != 0)
@@ -293,7 +293,7 @@ static void worker_event(struct world *world, uint32_t id, const struct event *e
     else if (event_what(event) == WORKER_EVENT_POOL)
         pools_event(world, id, event);
     else if (event_what(event) == WORKER_EVENT_CURE)
-        cures_event(world, id, event);
+        mitigations_event(world, id, event);
     else if (component_at(world, id)->paused != 0)
         late_keep(world, &worker_of(world, id)->missed, event);
     else
@@ -310,7 +310,7 @@ static void thaws(struct world *world, uint32_t id)
 static void starts(struct world *world, uint32_t id)
 {
     struct worker *w = worker_of(world, id);
-    cures_start(world, id);
+    mitigations_start(world, id);
     w->reads = worker_names_kafka(world, parameter_text(world, id, WORKER_FROM));
     if (w->reads == 0) {
         connects(world, id);
@@ -323,7 +323,7 @@ static void starts(struct world *world, uint32_t id)
 static void worker_init(struct world *world, uint32_t id)
 {
     pools_init(world, id, WORKER_POOL, WORKER_CONNECT_TIMEOUT, WORKER_EVENT_POOL);
-    cures_init(world, id, WORKER_CURES, WORKER_RETRY, WORKER_EVENT_CURE);
+    mitigations_init(world, id, WORKER_CURES, WORKER_RETRY, WORKER_EVENT_CURE);
     handler_init(world, id);
 }
 
@@ -353,7 +353,7 @@ static void worker_changed(struct world *world, uint32_t id, unsigned parameter)
 {
     struct worker *w = worker_of(world, id);
     bool log = worker_names_kafka(world, parameter_text(world, id, WORKER_FROM));
-    cures_changed(world, id, parameter);
+    mitigations_changed(world, id, parameter);
     if (w->state == WORKER_DOWN || component_at(world, id)->paused != 0)
         return;
     if (log || w->reads != 0) {
@@ -448,7 +448,7 @@ static unsigned worker_asks(const struct world *world, uint32_t id)
 
 static const char *worker_metric_named(unsigned metric)
 {
-    return worker_metrics[metric].read == cure_read_state ? BREAKER_STATES : NULL;
+    return worker_metrics[metric].read == mitigation_read_state ? BREAKER_STATES : NULL;
 }
 
 const struct kind worker_kind = {

@@ -31,11 +31,11 @@ static bool dead_letter_check(const struct world *world, uint32_t id, const uint
     const char *names = string_at(world, (ref)values[WORKER_DEAD_LETTER]);
     const char *from = string_at(world, (ref)values[WORKER_FROM]);
     if (strcmp(names, parameter_text(world, id, WORKER_DEAD_LETTER)) != 0 &&
-        !log_check_names(world, names, WORKER_DEAD_LETTER, error))
+        !kafka_broker_check_names(world, names, WORKER_DEAD_LETTER, error))
         return false;
     return !worker_names_kafka(world, names) || !worker_names_kafka(world, from) ||
-           log_root(world, component_named(world, names, 0)) !=
-               log_root(world, component_named(world, from, 0)) ||
+           kafka_broker_root(world, component_named(world, names, 0)) !=
+               kafka_broker_root(world, component_named(world, from, 0)) ||
            error_set(error, ERROR_OWN_TOPIC, WORKER_DEAD_LETTER, names);
 }
 
@@ -49,7 +49,7 @@ bool worker_check(struct world *world, uint32_t id, const uint64_t *values, stru
     if (!dead_letter_check(world, id, values, error) ||
         !route_parameter_check(world, values, WORKER_ROUTE, error) ||
         !route_parameter_check(world, values, WORKER_SCHEDULED, error) ||
-        !cures_check(world, values, WORKER_CURES, error) ||
+        !mitigations_check(world, values, WORKER_CURES, error) ||
         !pools_check(world, id, values, WORKER_POOL, error) ||
         !pools_check_level(world, component_find(world, calls), values, WORKER_POOL, error))
         return false;
@@ -58,6 +58,7 @@ bool worker_check(struct world *world, uint32_t id, const uint64_t *values, stru
                error_set(error, ERROR_WORKER_NOWHERE, WORKER_FROM, NULL);
     if (strcmp(name, parameter_text(world, id, WORKER_FROM)) == 0)
         return true;
-    return worker_names_kafka(world, name) ? log_check_names(world, name, WORKER_FROM, error)
-                                           : broker_check_names(world, name, WORKER_FROM, error);
+    return worker_names_kafka(world, name)
+               ? kafka_broker_check_names(world, name, WORKER_FROM, error)
+               : broker_check_names(world, name, WORKER_FROM, error);
 }

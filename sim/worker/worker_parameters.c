@@ -83,8 +83,8 @@ const struct parameter worker_parameters[] = {
                          "호출이 거절되거나 실패해도 메시지를 처리 완료로 간주합니다"},
     [WORKER_CONNECT_TIMEOUT] = POOL_CONNECT_TIMEOUT_ROW,
     POOL_PARAMETER_ROWS(WORKER_POOL),
-    CURE_PARAMETER_ROWS(WORKER_CURES),
-    CURE_RETRY_ROWS(WORKER_RETRY),
+    MITIGATION_PARAMETER_ROWS(WORKER_CURES),
+    MITIGATION_RETRY_ROWS(WORKER_RETRY),
     [WORKER_CALLS_TIMEOUT] =
         {"calls_timeout", UNIT_DURATION, US_NS, YEAR_NS, "1s", NULL, true,
          "Timeout per call, including connection time. It applies to a database only if it is set "
@@ -156,8 +156,9 @@ static bool read_lag(struct world *world, uint32_t id, struct value *value)
     uint32_t from = component_named(world, parameter_text(world, id, WORKER_FROM), 0);
     if (from != 0 && component_at(world, from)->kind == KIND_KAFKA)
         return metric_result(
-            value, log_lag(world, from, worker_of(world, id)->reader.group,
-                           parameter_get(world, id, WORKER_OFFSET_RESET) == RESET_EARLIEST, NULL));
+            value, kafka_broker_lag(world, from, worker_of(world, id)->reader.group,
+                                    parameter_get(world, id, WORKER_OFFSET_RESET) == RESET_EARLIEST,
+                                    NULL));
     value->number = worker_of(world, id)->waiting_count;
     if (from != 0 && component_at(world, from)->kind == KIND_RABBITMQ &&
         broker_serves(broker_of(world, from)))
@@ -235,7 +236,7 @@ bool worker_keeps_quiet(const struct world *world, uint32_t id, const struct met
         return true; /* No real exporter can see these. */
     return (row->offset == offsetof(struct worker, calls.failed) ||
             row->offset == offsetof(struct worker, served_without)) &&
-           !cures_are_on(world, id) && !parameter_is_written(world, id, WORKER_FALLBACK);
+           !mitigations_are_on(world, id) && !parameter_is_written(world, id, WORKER_FALLBACK);
 }
 
 const struct metric worker_metrics[] = {
@@ -268,7 +269,7 @@ const struct metric worker_metrics[] = {
     {"served_without", UNIT_COUNT, COUNTED(served_without),
      "Messages processed despite a failed call (fallback=yes)",
      "호출이 실패했지만 처리 완료한 메시지 수(fallback=yes)", .sense = SENSE_NEUTRAL},
-    CURE_METRIC_ROWS,
+    MITIGATION_METRIC_ROWS,
     {"backlog", UNIT_COUNT, METRIC_GAUGE, 0, read_backlog,
      "Messages whose processing has not started. With Kafka, this metric covers the whole group "
      "and, unlike lag, does not depend on offset commits",

@@ -70,7 +70,7 @@ void tasks_take(struct world *world, uint32_t id, const struct message *what)
     uint32_t task = task_new(world, w);
     if (task == 0)
         return; /* the region is full: the world stops */
-    track_take(world, w->on.socket, TRACK_TO_WORKER, what->amqp.write);
+    message_tracking_take(world, w->on.socket, MESSAGE_TRACKING_TO_WORKER, what->amqp.write);
     *task_at(world, w, task) =
         (struct task){.write = (uint32_t)what->amqp.write,
                       .state = TASK_WAITS,
@@ -168,7 +168,7 @@ void tasks_reject(struct world *world, uint32_t id, uint32_t task, bool requeue)
     struct task *t = tasks_at(world, id, task);
     if (t->acked == 0)
         respond(world, id, t, requeue ? OUTCOME_REQUEUED : OUTCOME_REJECTED);
-    track_drop(world, t->write, LOST_REJECTED);
+    message_tracking_drop(world, t->write, LOST_REJECTED);
     tasks_remove(world, id, task);
 }
 
@@ -177,7 +177,8 @@ void tasks_again(struct world *world, uint32_t id, uint32_t task)
     const struct payload payload = {
         .u32 = {WORKER_EVENT_DONE, task, component_at(world, id)->life}};
     uint64_t work_ns = parameter_get(world, id, WORKER_WORK);
-    if ((cures_are_on(world, id) || worker_of(world, id)->route != 0) && work_ns < REDELIVERY_NS)
+    if ((mitigations_are_on(world, id) || worker_of(world, id)->route != 0) &&
+        work_ns < REDELIVERY_NS)
         work_ns = REDELIVERY_NS;
     world_after(world, work_ns, id, WORKER_EVENT_DONE, &payload);
 }
@@ -193,8 +194,9 @@ void tasks_done(struct world *world, uint32_t id, uint32_t task)
     struct task *t = task_at(world, w, task);
     const struct task what = *t;
     bool keyed = (t->flags & AMQP_KEYED) != 0;
-    bool first = w->reads != 0 ? track_done_in(world, w->reader.group, t->write, t->key, keyed)
-                               : track_done(world, t->write, t->key, keyed);
+    bool first = w->reads != 0
+                     ? message_tracking_done_in(world, w->reader.group, t->write, t->key, keyed)
+                     : message_tracking_done(world, t->write, t->key, keyed);
     if (w->reads != 0)
         skipped_set(world, w->reader.group, t->write, false);
     w->done += first;
@@ -203,7 +205,7 @@ void tasks_done(struct world *world, uint32_t id, uint32_t task)
     if (t->acked == 0)
         respond(world, id, t, OUTCOME_ACKED);
     if (w->reads == 0)
-        track_drop(world, t->write, LOST_WORKER);
+        message_tracking_drop(world, t->write, LOST_WORKER);
     tasks_remove(world, id, task);
     if (w->reads != 0)
         poll_done(world, id, what.connection, what.tag, what.epoch);
@@ -217,7 +219,7 @@ void tasks_cut_off(struct world *world, uint32_t id)
         next = t->after;
         if (t->acked != 0)
             continue;
-        track_drop(world, t->write, LOST_SOCKET);
+        message_tracking_drop(world, t->write, LOST_SOCKET);
         tasks_remove(world, id, task);
     }
     vector_clear(&world->region, &w->unsent_acks);
@@ -234,7 +236,7 @@ void tasks_forget(struct world *world, uint32_t id)
         if (t->state == TASK_FREE)
             continue;
         lost += t->acked;
-        track_drop(world, t->write, LOST_WORKER);
+        message_tracking_drop(world, t->write, LOST_WORKER);
     }
     w->begun_last = w->busy;
     w->lost_last = lost;

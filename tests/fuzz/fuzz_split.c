@@ -22,34 +22,35 @@ static uint64_t mix(uint64_t sum, const char *at, size_t bytes)
 
 static uint64_t found_in(const uint8_t *data, size_t size, size_t step)
 {
-    struct split split = {0};
-    enum split_found found = SPLIT_MORE;
+    struct resp_parser split = {0};
+    enum resp_parser_found found = RESP_PARSER_MORE;
     uint64_t sum = 14695981039346656037u;
-    for (size_t from = 0; from < size && found < SPLIT_ERROR; from += step) {
+    for (size_t from = 0; from < size && found < RESP_PARSER_ERROR; from += step) {
         size_t bytes = size - from < step ? size - from : step;
         char *piece = malloc(bytes); /* a sanitizer sees who reads beyond it */
         if (!piece)
             abort();
         memcpy(piece, data + from, bytes);
         const char *at = piece, *end = piece + bytes;
-        while (found < SPLIT_ERROR && (found = split_next(&split, &at, end)) != SPLIT_MORE) {
+        while (found < RESP_PARSER_ERROR &&
+               (found = resp_parser_next(&split, &at, end)) != RESP_PARSER_MORE) {
             struct string word;
             const char *next = split.words,
-                       *last = found == SPLIT_REQUEST ? next + split.bytes : next;
+                       *last = found == RESP_PARSER_REQUEST ? next + split.bytes : next;
             uint32_t words = 0;
-            while (found == SPLIT_REQUEST && string_next(&next, last, &word))
+            while (found == RESP_PARSER_REQUEST && string_next(&next, last, &word))
                 words++;
-            if (found == SPLIT_REQUEST && (words == 0 || next != last))
+            if (found == RESP_PARSER_REQUEST && (words == 0 || next != last))
                 abort();
-            if (found == SPLIT_REQUEST)
+            if (found == RESP_PARSER_REQUEST)
                 sum = mix(sum, split.words, split.bytes);
-            else if (found == SPLIT_ERROR)
+            else if (found == RESP_PARSER_ERROR)
                 sum = mix(sum, split.error, strlen(split.error));
             sum = mix(sum, (const char *)&found, sizeof found);
         }
         free(piece);
     }
-    split_release(&split);
+    resp_parser_release(&split);
     return sum;
 }
 

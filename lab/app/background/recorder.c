@@ -58,7 +58,7 @@ void recorder_close(struct recorder *recorder)
 void recorder_sample(struct recorder *recorder, struct world *world)
 {
     struct look *look = &recorder->live.look;
-    tracks_sample(&look->tracks, world);
+    metric_history_sample(&look->tracks, world);
     for (uint32_t i = 0; i < look->chart_count; i++) {
         struct metric_ref metric;
         struct value value = {0};
@@ -75,7 +75,7 @@ void recorder_hear(struct recorder *recorder, struct world *world, const struct 
     if (live->requests)
         request_log_add(live->requests, world, record);
     if ((roles & TRACE_IS_FAULT) &&
-        (!live->has_fault || world->now_ns - recorder->fault_ns >= BEFORE_BURST_NS)) {
+        (!live->has_fault || world->now_ns - recorder->fault_ns >= PRE_FAULT_BURST_NS)) {
         look_take(&live->before, world, NULL, NULL);
         live->has_fault = true;
         recorder->fault_ns = world->now_ns;
@@ -137,7 +137,7 @@ void trial_snapshot_take(struct trial_snapshot **snapshot, const struct recorder
     struct trial_snapshot *to = *snapshot;
     to->look.chart_count = live->look.chart_count;
     memcpy(to->look.charts, live->look.charts, sizeof to->look.charts);
-    tracks_copy(&to->look.tracks, &live->look.tracks);
+    metric_history_copy(&to->look.tracks, &live->look.tracks);
     look_take(&to->look, session_variant(session, variant)->world, NULL, NULL);
     if (live->has_fault && (!to->has_fault || to->before.now_ns != live->before.now_ns))
         copy_before(&to->before, &live->before);

@@ -30,7 +30,7 @@ static bool take_back(struct model *model, struct text *what)
     uint64_t before_ns = session_now(model->session);
     bool playing = model->drive.playing;
     model->drive.typing = building_of(model)->moves = true;
-    bool done = typed_undo(model->session, what);
+    bool done = input_history_undo(model->session, what);
     model->drive.typing = false;
     uint64_t now_ns = session_now(model->session);
     uint32_t kept = 0;
@@ -42,7 +42,7 @@ static bool take_back(struct model *model, struct text *what)
     model->news_count = kept;
     drive_moved(model, before_ns);
     if (done)
-        before_back(before_of(model), now_ns ? now_ns - 1 : 0);
+        pre_fault_back(pre_fault_of(model), now_ns ? now_ns - 1 : 0);
     drive_play(model, playing && component_next_in(model_world(model), 0, ROLE_GROUND));
     building_of(model)->moves = false;
     return done;
@@ -89,7 +89,7 @@ bool building_do(struct model *model, const struct plan *plan)
         if (done && strlen(typed) < LINE_BYTES)
             prompt_keep(model, typed);
     }
-    typed_join(model->session, first);
+    input_history_join(model->session, first);
     if (!done && count) {
         char why[sizeof model->message], nothing[1];
         memcpy(why, model->message, sizeof why);
@@ -133,7 +133,7 @@ void building_undo(struct model *model)
 static const char *kept_recipe(struct model *model)
 {
     if (!building_of(model)->kept)
-        building_of(model)->kept = recipe_write(model->session, 0, false);
+        building_of(model)->kept = world_writer_write(model->session, 0, false);
     return building_of(model)->kept;
 }
 
@@ -154,7 +154,7 @@ static void open_anew(struct model *model, const char *recipe)
     free(script);
 }
 
-static bool has_built(const struct typed *typed)
+static bool has_built(const struct input_history *typed)
 {
     for (uint32_t i = 0; i < typed->count; i++)
         if (!typed->lines[i].repeated && !typed->lines[i].of_guest &&
@@ -165,12 +165,12 @@ static bool has_built(const struct typed *typed)
 
 void building_start_over(struct model *model)
 {
-    struct typed typed = {0};
+    struct input_history typed = {0};
     char variant[32], selected[NAME_BYTES];
     if (!model->guide)
-        typed_take(&typed, model->session);
+        input_history_take(&typed, model->session);
     bool built = has_built(&typed);
-    char *recipe = built ? recipe_write(model->session, twins_focus(model), true) : NULL;
+    char *recipe = built ? world_writer_write(model->session, twins_focus(model), true) : NULL;
     if (built)
         kept_recipe(model); /* of a shared run: as far as it was seen */
     memcpy(variant, session_variant(model->session, twins_focus(model))->name, sizeof variant);
@@ -181,7 +181,7 @@ void building_start_over(struct model *model)
     /* A shared run would build its own parts again later, beside these. */
     bool shared = session_next_action(model->session) != TIME_NEVER;
     model->drive.typing = true;
-    bool again = !built || (!shared && recipe_again(model->session, &typed, variant));
+    bool again = !built || (!shared && world_writer_again(model->session, &typed, variant));
     model->drive.typing = building_of(model)->moves = false;
     if (!again)
         open_anew(model, recipe);
@@ -194,7 +194,7 @@ void building_start_over(struct model *model)
             tr(model->language,
                "Restarted at 0 s with your components and settings. Press Space to run.",
                "구성 요소와 설정은 유지하고 0초로 돌아갔습니다. Space를 누르면 실행됩니다."));
-    typed_release(&typed);
+    input_history_release(&typed);
     free(recipe);
 }
 
@@ -216,13 +216,13 @@ void building_find_parts(struct model *model)
 
 bool building_is_unsaved(struct model *model)
 {
-    struct typed typed;
+    struct input_history typed;
     if (!model->session || model->guide)
         return false;
-    typed_take(&typed, model->session);
+    input_history_take(&typed, model->session);
     bool may_differ = building_of(model)->kept || has_built(&typed);
-    typed_release(&typed);
-    char *recipe = may_differ ? recipe_write(model->session, twins_focus(model), true) : NULL;
+    input_history_release(&typed);
+    char *recipe = may_differ ? world_writer_write(model->session, twins_focus(model), true) : NULL;
     bool unsaved =
         recipe && script_runs(recipe, "machine", NULL) && strcmp(recipe, kept_recipe(model)) != 0;
     free(recipe);
@@ -238,7 +238,7 @@ static bool save_recipe(struct model *model, const char *name, bool automatic)
 {
     char path[PLACE_BYTES];
     struct text why = TEXT(model->message);
-    char *recipe = recipe_write(model->session, twins_focus(model), true);
+    char *recipe = world_writer_write(model->session, twins_focus(model), true);
     text_clear(&why);
     model->redraw = true;
     if (!keep_write(name, recipe, kept_recipe(model), automatic, path, &why, model->language)) {

@@ -172,7 +172,7 @@ void drive_heard(void *user, int variant, struct world *world, const struct reco
         record->time_ns == 0 && (record->what == TRACE_STARTED || record->what == TRACE_READY);
     unsigned roles = trace_roles(record->what);
     if (roles & TRACE_IS_FAULT)
-        before_take(model, variant, world);
+        pre_fault_take(model, variant, world);
     bool listed = roles & TRACE_IS_LISTED || is_new_setting(model, variant, world, record);
     if (beginning || !listed || is_no_loss(world, record))
         return;
@@ -290,7 +290,7 @@ void drive_moved(struct model *model, uint64_t before_ns)
     past_follow(model);
     if (now_ns >= before_ns)
         return;
-    before_back(before_of(model), now_ns);
+    pre_fault_back(pre_fault_of(model), now_ns);
     ladders_went_back(model);
     rooms_went_back(model);
     TELL_LISTENERS(model, went_back, model);
@@ -334,7 +334,7 @@ void drive_sample(void *user, struct session *session)
     twins_sample(model);
     trails_sample(model);
     struct world *world = session_variant(session, twins_focus(model))->world;
-    tracks_sample(&model->look.tracks, world);
+    metric_history_sample(&model->look.tracks, world);
     for (uint32_t i = 0; i < model->look.chart_count; i++) {
         struct metric_ref metric;
         struct error error;

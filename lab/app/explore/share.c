@@ -88,7 +88,7 @@ bool explore_append_link(struct text *to, const struct explore *explore)
 {
     char address[2 * PLACE_BYTES] = "";
     if (append_plan_address(&TEXT(address), explore, explore_make_shown_plan(explore)))
-        return for_chat_append_link(to, address);
+        return share_text_append_link(to, address);
     append_explore_file_command(to, explore);
     return false;
 }
@@ -99,26 +99,27 @@ void explore_copy_link(struct model *model)
     char words[2 * PLACE_BYTES] = "";
     struct text text = TEXT(words);
     if (explore->position.uses_edits) {
-        for_chat_line(model,
-                      tr(model->language,
-                         "A link cannot hold your edits. These commands make them in a world file.",
-                         "링크에는 수정한 코드를 담을 수 없습니다. 시나리오 파일에 아래 명령을 "
-                         "넣으면 똑같이 수정됩니다."),
-                      explore->position.edits);
+        share_text_line(
+            model,
+            tr(model->language,
+               "A link cannot hold your edits. These commands make them in a world file.",
+               "링크에는 수정한 코드를 담을 수 없습니다. 시나리오 파일에 아래 명령을 "
+               "넣으면 똑같이 수정됩니다."),
+            explore->position.edits);
         return;
     }
     if (append_plan_address(&text, explore, explore_make_shown_plan(explore))) {
-        for_chat_link(model,
-                      tr(model->language, "This opens the same settings and faults.",
-                         "같은 설정과 장애로 실험을 엽니다."),
-                      words);
+        share_text_link(model,
+                        tr(model->language, "This opens the same settings and faults.",
+                           "같은 설정과 장애로 실험을 엽니다."),
+                        words);
         return;
     }
     append_explore_file_command(&text, explore);
-    for_chat_line(model,
-                  tr(model->language, "With the same file, this command opens the same run.",
-                     "같은 파일이 있으면 이 명령으로 같은 실행을 열 수 있습니다."),
-                  words);
+    share_text_line(model,
+                    tr(model->language, "With the same file, this command opens the same run.",
+                       "같은 파일이 있으면 이 명령으로 같은 실행을 열 수 있습니다."),
+                    words);
 }
 
 void explore_append_markdown(struct text *to, const struct explore *explore, enum language language)
@@ -175,7 +176,7 @@ void explore_copy_markdown(struct model *model)
     }
     char table[EXPLORE_TABLE_BYTES] = "";
     explore_append_markdown(&TEXT(table), explore, model->language);
-    for_chat_markdown(model, table);
+    share_text_markdown(model, table);
 }
 
 static struct kept_picture capture_picture_for_sandbox(const struct model *model)

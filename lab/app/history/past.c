@@ -34,7 +34,7 @@ static void twins_back(struct model *model, uint64_t now_ns)
 void past_release(struct model *model)
 {
     for (uint32_t i = 0; i < past_of(model)->count; i++)
-        tracks_release(&past_of(model)->branches[i].tracks);
+        metric_history_release(&past_of(model)->branches[i].tracks);
     free(past_of(model)->branches);
     memset(past_of(model), 0, sizeof *past_of(model));
 }
@@ -64,7 +64,7 @@ static void branch_save(struct model *model)
     branch->chart_count = model->look.chart_count;
     memcpy(branch->news, model->news, sizeof branch->news);
     memcpy(branch->charts, model->look.charts, sizeof branch->charts);
-    tracks_copy(&branch->tracks, &model->look.tracks);
+    metric_history_copy(&branch->tracks, &model->look.tracks);
 }
 
 static bool branch_load(struct model *model, uint32_t number)
@@ -76,7 +76,7 @@ static bool branch_load(struct model *model, uint32_t number)
     model->look.chart_count = branch->chart_count;
     memcpy(model->news, branch->news, sizeof branch->news);
     memcpy(model->look.charts, branch->charts, sizeof branch->charts);
-    tracks_copy(&model->look.tracks, &branch->tracks);
+    metric_history_copy(&model->look.tracks, &branch->tracks);
     trails_back(model, 0);
     twins_back(model, 0); /* theirs begin anew */
     return true;
@@ -93,7 +93,7 @@ static void branches_keep(struct model *model)
         for (uint32_t k = 0; session_branch(model->session, k, &branch); k++)
             known = known || branch.head->number == past->branches[i].number;
         if (!known)
-            tracks_release(&past->branches[i].tracks);
+            metric_history_release(&past->branches[i].tracks);
         else if (kept++ != i)
             past->branches[kept - 1] = past->branches[i];
     }

@@ -7,24 +7,24 @@
 
 #include "lab/session/snapshot/look.h"
 
-#define BEFORE_SIDES 2
+#define PRE_FAULT_SIDES 2
 /* Faults within this time count as one, such as a power cut and the link that fails with it. */
-#define BEFORE_BURST_NS SECOND_NS
+#define PRE_FAULT_BURST_NS SECOND_NS
 
-struct before {
-    struct look looks[BEFORE_SIDES]; /* of the world, or of the two that are compared */
-    uint64_t since_ns[BEFORE_SIDES]; /* time of the fault + 1; 0: no fault yet */
+struct pre_fault {
+    struct look looks[PRE_FAULT_SIDES]; /* of the world, or of the two that are compared */
+    uint64_t since_ns[PRE_FAULT_SIDES]; /* time of the fault + 1; 0: no fault yet */
 };
 
 struct model;
 
-struct before *before_of(const struct model *model);
+struct pre_fault *pre_fault_of(const struct model *model);
 
 /* A fault happens in this world now. */
-void before_take(struct model *model, int variant, struct world *world);
-void before_back(struct before *before, uint64_t now_ns); /* faults after that are undone */
-void before_release(struct before *before);
+void pre_fault_take(struct model *model, int variant, struct world *world);
+void pre_fault_back(struct pre_fault *before, uint64_t now_ns); /* faults after that are undone */
+void pre_fault_release(struct pre_fault *before);
 /* NULL: nothing broke there yet. */
-const struct look *before_fault(const struct before *before, unsigned side);
+const struct look *pre_fault_fault(const struct pre_fault *before, unsigned side);
 
 #endif

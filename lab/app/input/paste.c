@@ -114,11 +114,11 @@ void paste_receive(struct model *model, const struct key *key)
                    PASTE_BYTES / 1024);
         return;
     }
-    if (chat_step_paste(model, key->text, key->length))
+    if (paste_preview_paste(model, key->text, key->length))
         return;
-    if (!paste->used && chat_step_reader(model) && model->overlay != OVERLAY_HELP) {
+    if (!paste->used && paste_preview_reader(model) && model->overlay != OVERLAY_HELP) {
         model->overlay = OVERLAY_NONE;
-        if (chat_step_begin(model, key->text, key->length) || model->asking == FIELD_NONE)
+        if (paste_preview_begin(model, key->text, key->length) || model->asking == FIELD_NONE)
             return;
     } else if (paste->used || task_is_on(model)) {
         if (paste->at_prompt)

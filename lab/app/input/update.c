@@ -59,7 +59,7 @@ static bool overlay_key(struct model *model, const struct key *key)
 {
     if (model->overlay == OVERLAY_NONE)
         return false;
-    if (model->overlay == OVERLAY_CHAT && chat_step_key(model, key))
+    if (model->overlay == OVERLAY_CHAT && paste_preview_key(model, key))
         return true;
     if (passes_through(model, key)) {
         model->overlay = OVERLAY_NONE;

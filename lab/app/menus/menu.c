@@ -107,7 +107,7 @@ void menu_choose(struct model *model)
  */
 static struct session *build_preview(const char *recipe, const char *lines)
 {
-    char *text = recipe_fold(recipe, lines);
+    char *text = world_writer_fold(recipe, lines);
     struct session *session =
         session_open(text, strlen(text), &(struct session_options){0}, &(struct error){0});
     if (session && session_build(session) == SESSION_FAILED) {
@@ -145,7 +145,7 @@ void menu_cost_add(struct text *to, struct model *model)
     bool won = brief ? brief_is_in_won(brief) : language == LANGUAGE_KO, known = true;
     uint64_t before = 0, after = 0;
     if (menu->plan.changes_hosts) {
-        char *own = brief ? NULL : recipe_write(model->session, twins_focus(model), true);
+        char *own = brief ? NULL : world_writer_write(model->session, twins_focus(model), true);
         const char *recipe = brief ? *menu->design.text : own;
         known = monthly_cost(brief, recipe, menu->plan.lines, won, &after);
         known = known && (!script_runs(recipe, "machine", NULL) ||
@@ -171,7 +171,7 @@ bool menu_brief_allows(struct model *model)
 {
     const struct menu *menu = menu_of(model);
     char why[LINE_BYTES] = "";
-    char *text = recipe_fold(*menu->design.text, menu->plan.lines);
+    char *text = world_writer_fold(*menu->design.text, menu->plan.lines);
     bool allowed = brief_allows(menu->design.brief, text, model->language, &TEXT(why));
     free(text);
     return allowed;

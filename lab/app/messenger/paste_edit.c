@@ -10,7 +10,7 @@
 #define PAGE_LINES 10
 
 /* Returns the nearest earlier line of the same person, or NO_LINE. */
-static uint32_t earlier_line(const struct chat_step *step, uint32_t line, bool only_used)
+static uint32_t earlier_line(const struct paste_preview *step, uint32_t line, bool only_used)
 {
     int person = step->said[line].person;
     for (uint32_t i = line; person >= 0 && i-- > 0;)
@@ -45,7 +45,7 @@ static void join_lines(const struct model *model, const struct chat_reader *read
     earlier->unclear = false;
 }
 
-static void join_if_wanted(const struct model *model, struct chat_step *step, uint32_t line)
+static void join_if_wanted(const struct model *model, struct paste_preview *step, uint32_t line)
 {
     enum chat_override join = step->edits[line].join;
     uint32_t earlier = earlier_line(step, line, join != CHAT_ON);
@@ -57,7 +57,7 @@ static void join_if_wanted(const struct model *model, struct chat_step *step, ui
         join_lines(model, step->reader, &step->said[earlier], said);
 }
 
-void chat_edit_combine(const struct model *model, struct chat_step *step)
+void paste_edit_combine(const struct model *model, struct paste_preview *step)
 {
     for (uint32_t i = 0; !step->reader->every && i < step->chat.count; i++) {
         struct chat_said *said = &step->said[i];
@@ -75,7 +75,7 @@ void chat_edit_combine(const struct model *model, struct chat_step *step)
     }
 }
 
-void chat_edit_select_first(struct chat_step *step)
+void paste_edit_select_first(struct paste_preview *step)
 {
     uint32_t used = NO_LINE;
     for (step->selected = 0; step->selected < step->chat.count; step->selected++) {
@@ -87,13 +87,13 @@ void chat_edit_select_first(struct chat_step *step)
     step->selected = used == NO_LINE ? 0 : used;
 }
 
-bool chat_edit_can_join(const struct chat_step *step)
+bool paste_edit_can_join(const struct paste_preview *step)
 {
     return !step->reader->every && earlier_line(step, step->selected, false) != NO_LINE;
 }
 
 /* Only one line of a person can be picked, so an earlier pick is undone. */
-static void pick_selected(struct chat_step *step)
+static void pick_selected(struct paste_preview *step)
 {
     const char *writer = step->chat.lines[step->selected].name;
     for (uint32_t i = 0; writer[0] && !step->reader->every && i < step->chat.count; i++)
@@ -102,7 +102,7 @@ static void pick_selected(struct chat_step *step)
     step->edits[step->selected].use = CHAT_ON;
 }
 
-static void correction_key(struct chat_step *step, const struct key *key)
+static void correction_key(struct paste_preview *step, const struct key *key)
 {
     const char *text = step->field.text + strspn(step->field.text, " ");
     if (key->code == KEY_CODE_ENTER && text[0]) {
@@ -136,7 +136,7 @@ static int selection_step(const struct key *key)
     }
 }
 
-bool chat_edit_key(struct chat_step *step, const struct key *key)
+bool paste_edit_key(struct paste_preview *step, const struct key *key)
 {
     const struct chat_said *said = &step->said[step->selected];
     uint32_t letter = key->code == KEY_CODE_TEXT && !step->unknown[0] ? key->letter : 0;
@@ -148,7 +148,7 @@ bool chat_edit_key(struct chat_step *step, const struct key *key)
         step->edits[step->selected].use = CHAT_OFF;
     } else if (letter == ' ') {
         pick_selected(step);
-    } else if (letter == 'j' && chat_edit_can_join(step)) {
+    } else if (letter == 'j' && paste_edit_can_join(step)) {
         step->edits[step->selected].join = said->continues ? CHAT_OFF : CHAT_ON;
     } else if (letter == 'c') {
         step->correcting = true;

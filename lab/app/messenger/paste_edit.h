@@ -5,11 +5,11 @@
 #include "lab/app/messenger/paste_preview.h"
 
 /* Reduces the lines of each person to one answer, by joining them or by picking one. */
-void chat_edit_combine(const struct model *model, struct chat_step *step);
+void paste_edit_combine(const struct model *model, struct paste_preview *step);
 /* Returns whether the key selected or changed a line. The lines must then be read again. */
-bool chat_edit_key(struct chat_step *step, const struct key *key);
+bool paste_edit_key(struct paste_preview *step, const struct key *key);
 /* Selects the first unclear line, or else the first one that is used. */
-void chat_edit_select_first(struct chat_step *step);
-bool chat_edit_can_join(const struct chat_step *step); /* Of the selected line. */
+void paste_edit_select_first(struct paste_preview *step);
+bool paste_edit_can_join(const struct paste_preview *step); /* Of the selected line. */
 
 #endif

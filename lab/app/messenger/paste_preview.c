@@ -21,7 +21,7 @@ struct alias {
 };
 
 struct chats {
-    struct chat_step step;
+    struct paste_preview step;
     char why[CHAT_LINES][CHAT_TEXT_BYTES]; /* a line is left out whoever wrote it; "" it is not */
     bool understood[CHAT_LINES];
     struct alias aliases[ALIASES_MOST];
@@ -39,12 +39,12 @@ static struct chats *chats_of(const struct model *model)
     return model_state(model, &type);
 }
 
-const struct chat_reader *chat_step_reader(const struct model *model)
+const struct chat_reader *paste_preview_reader(const struct model *model)
 {
     return model->asking ? model->asking->chat : model->screen->chat;
 }
 
-const struct chat_step *chat_step_of(const struct model *model)
+const struct paste_preview *paste_preview_of(const struct model *model)
 {
     return &chats_of(model)->step;
 }
@@ -82,7 +82,7 @@ static void aliases_load(struct model *model)
     free(kept);
 }
 
-void chat_step_remember(struct model *model, const char *name, const char *person)
+void paste_preview_remember(struct model *model, const char *name, const char *person)
 {
     struct saved_result kept = {.topic = TOPIC, .subject = "chat"};
     alias_set(chats_of(model), name, person);
@@ -93,12 +93,12 @@ void chat_step_remember(struct model *model, const char *name, const char *perso
     progress_result(model->progress, &kept, model->wall_ms());
 }
 
-bool chat_step_remembers(const struct model *model, const char *name)
+bool paste_preview_remembers(const struct model *model, const char *name)
 {
     return alias_of(chats_of(model), name) != NULL;
 }
 
-static int person_alike(const struct chat_step *step, const char *name, int how)
+static int person_alike(const struct paste_preview *step, const char *name, int how)
 {
     for (uint32_t i = 0; i < step->people_count; i++)
         if (chat_names_alike(step->people[i], name) == how)
@@ -107,7 +107,7 @@ static int person_alike(const struct chat_step *step, const char *name, int how)
 }
 
 /* A person without a name may write as the letter that the screen shows. */
-static int person_lettered(const struct chat_step *step, const char *name)
+static int person_lettered(const struct paste_preview *step, const char *name)
 {
     static const char *const released[CHAT_PEOPLE] = {"가", "나", "다", "라"};
     for (uint32_t i = 0; i < step->people_count; i++)
@@ -117,7 +117,7 @@ static int person_lettered(const struct chat_step *step, const char *name)
     return NOBODY;
 }
 
-static bool has_room(const struct model *model, const struct chat_step *step)
+static bool has_room(const struct model *model, const struct paste_preview *step)
 {
     const struct chat_reader *reader = step->reader;
     const char *names[CHAT_PEOPLE];
@@ -130,7 +130,7 @@ static bool has_room(const struct model *model, const struct chat_step *step)
 static int person_of(const struct model *model, const char *name)
 {
     struct chats *chats = chats_of(model);
-    struct chat_step *step = &chats->step;
+    struct paste_preview *step = &chats->step;
     const struct alias *alias = alias_of(chats, name);
     int person = person_alike(step, name, 2);
     if (person == NOBODY)
@@ -151,7 +151,7 @@ static int person_of(const struct model *model, const char *name)
     return (int)seat;
 }
 
-static void ask_for(struct chat_step *step, const char *name)
+static void ask_for(struct paste_preview *step, const char *name)
 {
     int likely = person_alike(step, name, 1);
     uint32_t count = 0;
@@ -164,7 +164,7 @@ static void ask_for(struct chat_step *step, const char *name)
             step->offered[count++] = i;
 }
 
-static void people_take(const struct model *model, struct chat_step *step)
+static void people_take(const struct model *model, struct paste_preview *step)
 {
     const char *names[CHAT_PEOPLE];
     step->people_count = step->reader->people ? step->reader->people(model, names) : 0;
@@ -183,7 +183,7 @@ static void leave_out(struct chat_said *said, const char *why)
 
 static bool understand(const struct model *model, struct chat_said *said, int person)
 {
-    const struct chat_step *step = chat_step_of(model);
+    const struct paste_preview *step = paste_preview_of(model);
     said->person = person;
     if (person >= 0)
         memcpy(said->name, step->people[person], sizeof said->name);
@@ -195,7 +195,7 @@ static bool understand(const struct model *model, struct chat_said *said, int pe
 
 static void sort_named(const struct model *model, struct chat_said *said)
 {
-    struct chat_step *step = &chats_of(model)->step;
+    struct paste_preview *step = &chats_of(model)->step;
     int person = person_of(model, said->name);
     if (person == IGNORED) {
         leave_out(said, tr(model->language, "ignored name", "무시하는 이름"));
@@ -208,7 +208,7 @@ static void sort_named(const struct model *model, struct chat_said *said)
     }
 }
 
-static bool has_answered(const struct chat_step *step, uint32_t person)
+static bool has_answered(const struct paste_preview *step, uint32_t person)
 {
     for (uint32_t i = 0; i < step->chat.count; i++)
         if (step->said[i].taken && step->said[i].person == (int)person)
@@ -217,7 +217,7 @@ static bool has_answered(const struct chat_step *step, uint32_t person)
 }
 
 /* Answers without a writer go to those who have not answered, in order. */
-static void sort_bare(const struct model *model, struct chat_step *step)
+static void sort_bare(const struct model *model, struct paste_preview *step)
 {
     uint32_t seat = 0;
     for (uint32_t i = 0; i < step->chat.count; i++) {
@@ -238,7 +238,7 @@ static void sort_bare(const struct model *model, struct chat_step *step)
 static void sort(const struct model *model)
 {
     struct chats *chats = chats_of(model);
-    struct chat_step *step = &chats->step;
+    struct paste_preview *step = &chats->step;
     step->unknown[0] = 0;
     people_take(model, step);
     for (uint32_t i = 0; i < step->chat.count; i++) {
@@ -259,7 +259,7 @@ static void sort(const struct model *model)
         sort_bare(model, step);
     for (uint32_t i = 0; i < step->chat.count; i++)
         chats->understood[i] = step->said[i].taken;
-    chat_edit_combine(model, step);
+    paste_edit_combine(model, step);
 }
 
 /* Without times the same words may be a new answer.  So lines count as old only where the paste
@@ -309,7 +309,7 @@ static void sift(const struct model *model, struct chats *chats)
 /* --- the step --------------------------------------------------------------------------------- */
 
 /* Moves the lines that are taken to `to`, which has room for all lines; how many. */
-static uint32_t gather(const struct chat_step *step, struct chat_said *to)
+static uint32_t gather(const struct paste_preview *step, struct chat_said *to)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < step->chat.count; i++)
@@ -355,17 +355,17 @@ static void take(struct model *model, bool by_enter)
 static void show(struct model *model)
 {
     sort(model);
-    chat_edit_select_first(&chats_of(model)->step);
+    paste_edit_select_first(&chats_of(model)->step);
     model->overlay = OVERLAY_CHAT;
     model->scroll = 0;
-    if (!chat_step_of(model)->unknown[0])
+    if (!paste_preview_of(model)->unknown[0])
         take(model, false);
 }
 
 /* Text for the field: one line, or lines where only one person could have written them. */
 static bool is_plain(const struct model *model, struct chats *chats)
 {
-    const struct chat_step *step = &chats->step;
+    const struct paste_preview *step = &chats->step;
     const struct chat_line *first = &step->chat.lines[0];
     if (step->chat.count == 1 && first->name[0] && !first->timed) /* "Result: it is lost" */
         return step->people_count && step->people[0][0] && !has_room(model, step) &&
@@ -378,7 +378,7 @@ static bool is_plain(const struct model *model, struct chats *chats)
            (!step->reader->nameless && step->people_count < 2 && !has_room(model, step));
 }
 
-bool chat_step_begin(struct model *model, const char *bytes, size_t count)
+bool paste_preview_begin(struct model *model, const char *bytes, size_t count)
 {
     const char *names[CHAT_PEOPLE + ALIASES_MOST];
     uint32_t known = 0;
@@ -387,8 +387,8 @@ bool chat_step_begin(struct model *model, const char *bytes, size_t count)
         chats->aliases_loaded = true;
         aliases_load(model);
     }
-    struct chat_step *step = &chats->step;
-    step->reader = chat_step_reader(model);
+    struct paste_preview *step = &chats->step;
+    step->reader = paste_preview_reader(model);
     step->correcting = false;
     memset(step->edits, 0, sizeof step->edits);
     people_take(model, step);
@@ -422,12 +422,12 @@ bool chat_step_begin(struct model *model, const char *bytes, size_t count)
 /* 0 ignores the name, a digit is one of the people, Enter the likely one. */
 static void answer_name(struct model *model, const struct key *key)
 {
-    const struct chat_step *step = chat_step_of(model);
+    const struct paste_preview *step = paste_preview_of(model);
     uint32_t digit = key->code == KEY_CODE_TEXT ? key->letter - '0' : step->likely ? 1 : UINT32_MAX;
     if (digit > step->people_count)
         return;
     const char *person = digit ? step->people[step->offered[digit - 1]] : "";
-    chat_step_remember(model, step->unknown, digit && !person[0] ? step->unknown : person);
+    paste_preview_remember(model, step->unknown, digit && !person[0] ? step->unknown : person);
     show(model);
 }
 
@@ -442,9 +442,9 @@ static void ask_again(struct model *model)
     sort(model);
 }
 
-bool chat_step_paste(struct model *model, const char *bytes, size_t count)
+bool paste_preview_paste(struct model *model, const char *bytes, size_t count)
 {
-    struct chat_step *step = &chats_of(model)->step;
+    struct paste_preview *step = &chats_of(model)->step;
     char line[FIELD_BYTES];
     if (model->overlay != OVERLAY_CHAT || !step->correcting)
         return false;
@@ -455,17 +455,17 @@ bool chat_step_paste(struct model *model, const char *bytes, size_t count)
     return true;
 }
 
-bool chat_step_key(struct model *model, const struct key *key)
+bool paste_preview_key(struct model *model, const struct key *key)
 {
-    struct chat_step *step = &chats_of(model)->step;
+    struct paste_preview *step = &chats_of(model)->step;
     bool text = key->code == KEY_CODE_TEXT;
     if (key->code == KEY_CODE_CONTROL)
         return step->correcting && field_key(&step->field, key);
-    if (step->reader == chat_step_reader(model) && chat_edit_key(step, key)) {
+    if (step->reader == paste_preview_reader(model) && paste_edit_key(step, key)) {
         sort(model);
         return true;
     }
-    if (key->code == KEY_CODE_ESCAPE || step->reader != chat_step_reader(model))
+    if (key->code == KEY_CODE_ESCAPE || step->reader != paste_preview_reader(model))
         step_close(model);
     else if (step->unknown[0] && (text || key->code == KEY_CODE_ENTER))
         answer_name(model, key);

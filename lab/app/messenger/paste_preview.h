@@ -63,7 +63,7 @@ struct chat_reader {
 };
 
 /* What is shown. */
-struct chat_step {
+struct paste_preview {
     const struct chat_reader *reader;
     struct chat chat;
     struct chat_said said[CHAT_LINES]; /* one for each line of the chat */
@@ -78,16 +78,18 @@ struct chat_step {
     struct field field;
 };
 
-const struct chat_reader *chat_step_reader(const struct model *model); /* NULL: none reads now */
+const struct chat_reader *
+paste_preview_reader(const struct model *model); /* NULL: none reads now */
 /* False: it is one line without a writer, and so plain text for the field. */
-bool chat_step_begin(struct model *model, const char *bytes, size_t count);
-const struct chat_step *chat_step_of(const struct model *model); /* while OVERLAY_CHAT is shown */
-bool chat_step_key(struct model *model, const struct key *key);  /* false: it may scroll */
+bool paste_preview_begin(struct model *model, const char *bytes, size_t count);
+const struct paste_preview *
+paste_preview_of(const struct model *model); /* while OVERLAY_CHAT is shown */
+bool paste_preview_key(struct model *model, const struct key *key); /* false: it may scroll */
 /* Returns whether a line is being corrected, which then receives the pasted text. */
-bool chat_step_paste(struct model *model, const char *bytes, size_t count);
+bool paste_preview_paste(struct model *model, const char *bytes, size_t count);
 /* Within `take`: from now on this name of the chat is that person; "" ignores it. */
-void chat_step_remember(struct model *model, const char *name, const char *person);
-bool chat_step_remembers(const struct model *model, const char *name);
+void paste_preview_remember(struct model *model, const char *name, const char *person);
+bool paste_preview_remembers(const struct model *model, const char *name);
 /* What a person without a name is called: A, B, C or D. */
 const char *chat_default_name(uint32_t person);
 

@@ -25,7 +25,7 @@ static struct shown_link *shown_link_of(const struct model *model)
     return model_state(model, &type);
 }
 
-const char *for_chat_copied(const struct model *model)
+const char *share_text_copied(const struct model *model)
 {
     if (host_is_page())
         return tr(model->language, "Copied. Paste it into the chat.",
@@ -37,7 +37,7 @@ const char *for_chat_copied(const struct model *model)
 static struct text answer_begin(struct model *model, int what, const char *words)
 {
     struct text answer = TEXT(model->answer);
-    text_printf(&answer, "%s\n\n%s\n\n", words, for_chat_copied(model));
+    text_printf(&answer, "%s\n\n%s\n\n", words, share_text_copied(model));
     snprintf(model->last_command, sizeof model->last_command, "%s",
              titles[what][model->language == LANGUAGE_KO]);
     model->overlay = OVERLAY_ANSWER;
@@ -45,7 +45,7 @@ static struct text answer_begin(struct model *model, int what, const char *words
     return answer;
 }
 
-bool for_chat_append_link(struct text *to, const char *address)
+bool share_text_append_link(struct text *to, const char *address)
 {
     const char *page = link_page();
     if (page)
@@ -54,7 +54,7 @@ bool for_chat_append_link(struct text *to, const char *address)
     return page && !link_is_page_local();
 }
 
-void for_chat_link(struct model *model, const char *words, const char *address)
+void share_text_link(struct model *model, const char *words, const char *address)
 {
     struct text answer = answer_begin(model, LINK, words);
     const char *copied = answer.at + answer.used;
@@ -67,26 +67,26 @@ void for_chat_link(struct model *model, const char *words, const char *address)
                     "outage.html을 열고(없으면 파일을 보내 드릴게요) 홈 화면에 이 메시지를 붙여 "
                     "넣으세요.\n\n"));
     shown_link_of(model)->at = answer.used;
-    for_chat_append_link(&answer, address);
+    share_text_append_link(&answer, address);
     host_copy(copied);
 }
 
-void for_chat_line(struct model *model, const char *words, const char *line)
+void share_text_line(struct model *model, const char *words, const char *line)
 {
     struct text answer = answer_begin(model, LINE, words);
     text_printf(&answer, "%s\n\n", line);
     host_copy(line);
 }
 
-void for_chat_markdown(struct model *model, const char *table)
+void share_text_markdown(struct model *model, const char *table)
 {
-    for_chat_line(
+    share_text_line(
         model,
         tr(model->language, "This is the table as Markdown.", "표를 Markdown으로 옮겼습니다."),
         table);
 }
 
-void for_chat_settings(struct model *model, const char *settings, const char *notes)
+void share_text_settings(struct model *model, const char *settings, const char *notes)
 {
     answer_begin(model, SETTINGS, "");
     struct text answer = TEXT_CLEARED(model->answer);
@@ -104,25 +104,25 @@ static bool shows(const struct model *model, int what)
                                                 strcmp(model->last_command, titles[what][1]) == 0);
 }
 
-bool for_chat_is_shown(const struct model *model)
+bool share_text_is_shown(const struct model *model)
 {
     return shows(model, LINK) || shows(model, LINE) || shows(model, SETTINGS) ||
-           (!model->asking && strcmp(model->screen->name, FOR_CHAT_SCREEN) == 0);
+           (!model->asking && strcmp(model->screen->name, SHARE_TEXT_SCREEN) == 0);
 }
 
-const char *for_chat_link_shown(const struct model *model)
+const char *share_text_link_shown(const struct model *model)
 {
     return shows(model, LINK) ? model->answer + shown_link_of(model)->at : NULL;
 }
 
-void for_chat_name_offer(struct model *model)
+void share_text_name_offer(struct model *model)
 {
     struct saved_result kept;
     bool known = model->progress && progress_results(model->progress, NAME_TOPIC, NULL, &kept, 1);
     field_set(&model->field, known ? kept.words : "");
 }
 
-bool for_chat_name_take(struct model *model, char name[LINE_NAME_BYTES])
+bool share_text_name_take(struct model *model, char name[LINE_NAME_BYTES])
 {
     struct saved_result kept = {.topic = NAME_TOPIC, .subject = "own", .name = "name"};
     const char *words = model->field.text + strspn(model->field.text, " ");

@@ -146,7 +146,7 @@ struct model {
     uint64_t (*wall_ms)(void); /* its clock */
     uint64_t (*wall_ns)(void); /* what work takes is measured by; NULL: it is not */
     /* Called with what the world answers an app outside; NULL: no port can be opened here. */
-    void (*hear)(void *user, const struct guest_output *output);
+    void (*hear)(void *user, const struct external_app_output *output);
     bool ports_open; /* for apps outside: the wall's clock moves the world */
     void (*stop_serving)(void *user);
     void (*draw)(void *user); /* draws the screen during long work; may be NULL */

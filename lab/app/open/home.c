@@ -33,9 +33,9 @@ void home_read(struct model *model)
 {
     struct home *home = home_of(model);
     uint32_t count = 0;
-    struct content *places = places_list(SHELF_LESSONS, &count);
+    struct content *places = content_paths_list(SHELF_LESSONS, &count);
     home->topics = malloc(sizeof *home->topics);
-    places_order(SHELF_LESSONS, places, count, home->topics);
+    content_paths_order(SHELF_LESSONS, places, count, home->topics);
     home->lessons = calloc(HOME_LESSONS, sizeof *home->lessons);
     for (uint32_t i = 0; home->lessons && i < count; i++) {
         struct text why = TEXT(home->trouble);
@@ -46,8 +46,8 @@ void home_read(struct model *model)
         places[i] = places[home->lesson_count - 1];
         places[home->lesson_count - 1] = added;
     }
-    places_book(places, home->lesson_count, &home->book);
-    places_free(places, count);
+    content_paths_book(places, home->lesson_count, &home->book);
+    content_paths_free(places, count);
     home_read_experiments(model);
 }
 

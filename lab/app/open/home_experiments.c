@@ -31,8 +31,8 @@ void home_read_experiments(struct model *model)
 {
     struct home_experiments *experiments = home_get_experiments(model);
     uint32_t count;
-    struct content *places = places_list(SHELF_EXPERIMENTS, &count);
-    uint32_t featured = places_order(SHELF_EXPERIMENTS, places, count, NULL);
+    struct content *places = content_paths_list(SHELF_EXPERIMENTS, &count);
+    uint32_t featured = content_paths_order(SHELF_EXPERIMENTS, places, count, NULL);
     for (uint32_t i = 0; i < count && i < EXPERIMENTS_BUILT_IN_MAX && !places[i].own; i++) {
         char why[LINE_BYTES] = "";
         struct experiment *experiment =
@@ -43,7 +43,7 @@ void home_read_experiments(struct model *model)
         experiments->items[experiments->searchable_count++] = experiment;
         experiments->count += i < featured;
     }
-    places_free(places, count);
+    content_paths_free(places, count);
     load_first_lesson_tour(model);
 }
 

@@ -15,7 +15,7 @@
 #include "lab/app/messenger/share_text.h"
 #include "lab/tui/term/host.h"
 
-bool linked_open(struct model *model, const struct address *address)
+bool linked_run_open(struct model *model, const struct address *address)
 {
     enum link_verdict state;
     char *script = link_unpack(address->run, address->run_bytes, &state);
@@ -78,7 +78,7 @@ static void follow_end(struct model *model, void *state, enum task_outcome how)
     drive_play(model, false);
 }
 
-void linked_follow(struct model *model)
+void linked_run_follow(struct model *model)
 {
     static const struct long_task task = {.step = follow_step, .end = follow_end};
     model_show_first(model, screen_that_shows(model, SHOWS_WORLD));
@@ -95,15 +95,15 @@ static struct shared_link *shared_link_of(const struct model *model)
     return model_state(model, &type);
 }
 
-void linked_remember(void *model, const char *url)
+void linked_run_remember(void *model, const char *url)
 {
     text_add(&TEXT(shared_link_of(model)->url), url);
 }
 
-const char *linked_in_answer(const struct model *model)
+const char *linked_run_in_answer(const struct model *model)
 {
-    if (for_chat_link_shown(model))
-        return for_chat_link_shown(model);
+    if (share_text_link_shown(model))
+        return share_text_link_shown(model);
     const char *url = shared_link_of(model)->url;
     return url[0] && line_is_command(model->last_command, "share") ? strstr(model->answer, url)
                                                                    : NULL;
@@ -119,10 +119,10 @@ static void copy_command(struct model *model)
         shared && link_check(script.at) == LINK_WHOLE ? link_pack(script.at, script.used) : NULL;
     if (packed && strlen(packed) + sizeof "run=" <= sizeof address) {
         text_printf(&TEXT(address), "run=%s", packed);
-        for_chat_link(model,
-                      tr(model->language, "This command replays your run up to the current time.",
-                         "이 명령으로 현재 시점까지의 실행 과정을 재현할 수 있습니다."),
-                      address);
+        share_text_link(model,
+                        tr(model->language, "This command replays your run up to the current time.",
+                           "이 명령으로 현재 시점까지의 실행 과정을 재현할 수 있습니다."),
+                        address);
     } else {
         model_tell(model, "%s",
                    tr(model->language,
@@ -133,13 +133,13 @@ static void copy_command(struct model *model)
     free(script.at);
 }
 
-void linked_copy(struct model *model)
+void linked_run_copy(struct model *model)
 {
     char link[LINK_MOST + 1];
     if (!link_page()) {
         copy_command(model);
-    } else if (model_command(model, "share") && linked_in_answer(model)) {
-        const char *start = linked_in_answer(model);
+    } else if (model_command(model, "share") && linked_run_in_answer(model)) {
+        const char *start = linked_run_in_answer(model);
         text_add_bytes(&TEXT(link), start, strcspn(start, "\n"));
         host_copy(link);
     }

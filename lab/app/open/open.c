@@ -62,7 +62,7 @@ void model_close_session(struct model *model)
     trails_release(model);
     model->look.chart_count = 0;
     look_release(&model->look);
-    before_release(before_of(model));
+    pre_fault_release(pre_fault_of(model));
     for (uint32_t i = 0; i < VARIANTS_MAX; i++)
         look_release(&model->twins.looks[i]);
     memset(&model->twins, 0, sizeof model->twins);
@@ -91,7 +91,7 @@ static void answer_text(void *user, int variant, const char *words)
         text_add(&to, "\n");
 }
 
-static void answer_guest(void *user, struct world *world, const struct guest_output *output)
+static void answer_guest(void *user, struct world *world, const struct external_app_output *output)
 {
     const struct model *model = user;
     (void)world;
@@ -190,7 +190,7 @@ bool model_open_script(struct model *model, const char *path, const char *script
                                              .error = answer_error,
                                              .warning = answer_warning,
                                              .passed_over = answer_passed_over,
-                                             .shared = linked_remember,
+                                             .shared = linked_run_remember,
                                              .acted = drive_acted,
                                              .guest = answer_guest,
                                              .record = drive_heard,

@@ -21,7 +21,7 @@ static const struct {
 
 /* The members of the room who are connected to one server. */
 struct members {
-    enum phone_state phones[SIGHT_SEATS];
+    enum phone_state phones[USER_VIEW_SEATS];
     int count, in_state[PHONE_STATES];
     bool hidden; /* Then it has no phones. */
 };

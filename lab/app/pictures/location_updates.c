@@ -27,7 +27,7 @@ static void road_draw(struct stage *stage, struct canvas *canvas, struct rect ar
 {
     const struct taxi_shape *taxi = area.rows >= 3 ? &large_taxi : &small_taxi;
     int row = area.row + taxi->rows / 2, origin = area.column + taxi->columns / 2;
-    int places = ui_min((area.columns - taxi->columns) / taxi->step + 1, SIGHT_MOVES);
+    int places = ui_min((area.columns - taxi->columns) / taxi->step + 1, USER_VIEW_MOVES);
     ui_repeat(canvas, row, area.column, area.columns, STYLE_LINE, "╌");
     if (road->state == TAXI_HIDDEN)
         ui_center(canvas, row, area.column, area.columns, STYLE_MUTED, " " UI_HIDDEN " ");

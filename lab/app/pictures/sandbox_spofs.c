@@ -50,7 +50,7 @@ void spof_marks_start_search(struct model *model)
 {
     struct spof_marks *marks = get_spof_marks(model);
     spof_marks_clear(model);
-    marks->recipe = recipe_write(model->session, twins_focus(model), true);
+    marks->recipe = world_writer_write(model->session, twins_focus(model), true);
     marks->result = xcalloc(1, sizeof *marks->result);
     marks->options = (struct spof_options){.language = model->language,
                                            .file = model->file,
@@ -65,7 +65,7 @@ void spof_marks_restart_search_if_edited(struct model *model)
 {
     if (!spof_marks_are_enabled(model))
         return;
-    char *recipe = recipe_write(model->session, twins_focus(model), true);
+    char *recipe = world_writer_write(model->session, twins_focus(model), true);
     if (strcmp(recipe, get_spof_marks(model)->recipe) != 0)
         spof_marks_start_search(model);
     free(recipe);

@@ -19,12 +19,12 @@ struct telling {
     char figures[400]; /* of the graphs, as they were printed last */
 };
 
-bool plain_call_read(const char *prompt, char *line, size_t bytes)
+bool plain_on_call_read(const char *prompt, char *line, size_t bytes)
 {
     return stdin_prompt(prompt, line, bytes) && !lab_word_leaves(line);
 }
 
-void plain_call_part(const struct oncall *oncall, enum incident_part part)
+void plain_on_call_part(const struct oncall *oncall, enum incident_part part)
 {
     char words[PART_BYTES];
     oncall_part_add(oncall, &TEXT_CLEARED(words), part);
@@ -96,9 +96,9 @@ static void page_say(const struct telling *telling)
     printf("%s\n", oncall_incident(telling->oncall)->text[telling->language].title);
     if (oncall_page(telling->oncall, &alert))
         printf("%s  %s\n", alert.name, alert.condition);
-    plain_call_part(telling->oncall, INCIDENT_PAGE);
+    plain_on_call_part(telling->oncall, INCIDENT_PAGE);
     printf("\n%s\n", tr(telling->language, "Your service", "담당 서비스"));
-    plain_call_part(telling->oncall, INCIDENT_SERVICE);
+    plain_on_call_part(telling->oncall, INCIDENT_SERVICE);
     prices_say(telling);
 }
 
@@ -116,8 +116,9 @@ static bool phone(struct telling *telling)
     char line[LINE_BYTES];
     page_say(telling);
     roles_say(telling);
-    if (!plain_call_read(tr(telling->language, "Enter acknowledges the page", "Enter로 알림 확인"),
-                         line, sizeof line))
+    if (!plain_on_call_read(
+            tr(telling->language, "Enter acknowledges the page", "Enter로 알림 확인"), line,
+            sizeof line))
         return false;
     oncall_answer(telling->oncall);
     if (line[0] && oncall_line_is(telling->oncall, "you", line) == ONCALL_LINE_COMMAND) {
@@ -157,8 +158,8 @@ static bool prompt(struct telling *telling)
         figures_say(telling, true); /* their numbers are the answer */
     bool command = oncall_asks(oncall) == ONCALL_ASKS_COMMAND;
     line[0] = 0;
-    if (!plain_call_read(command ? oncall_host(oncall) : oncall_question(oncall), line,
-                         sizeof line) &&
+    if (!plain_on_call_read(command ? oncall_host(oncall) : oncall_question(oncall), line,
+                            sizeof line) &&
         !(oncall_host(oncall)[0] && strcmp(line, "exit") == 0)) /* that one only logs out */
         return false;
     if (command && is(line, "page", "호출")) {
@@ -202,7 +203,7 @@ int plain_call(struct oncall *oncall, const struct plain_player *player)
         if (stage == ONCALL_BROKEN)
             return trouble(&telling);
         if (stage == ONCALL_OVER) {
-            if (!plain_call_retro(oncall, player, started_ms))
+            if (!plain_on_call_retro(oncall, player, started_ms))
                 return 0;
             telling = first;
             started_ms = player->wall_ms();

@@ -16,10 +16,10 @@ struct plain_player {
 int plain_call(struct oncall *oncall, const struct plain_player *player);
 
 /* Inside: reads a line after a prompt; false at the end of the input, or `quit`. */
-bool plain_call_read(const char *prompt, char *line, size_t bytes);
-void plain_call_part(const struct oncall *oncall, enum incident_part part);
+bool plain_on_call_read(const char *prompt, char *line, size_t bytes);
+void plain_on_call_part(const struct oncall *oncall, enum incident_part part);
 /* The questions, the ways, the cause.  True: the same night again. */
-bool plain_call_retro(struct oncall *oncall, const struct plain_player *player,
-                      uint64_t started_ms);
+bool plain_on_call_retro(struct oncall *oncall, const struct plain_player *player,
+                         uint64_t started_ms);
 
 #endif

@@ -38,7 +38,7 @@ static bool questions_ask(struct oncall *oncall, enum language language)
               "근본 원인을 보기 전에 세 가지 질문에 답해 보세요. Enter를 누르면 건너뜁니다."));
     while (oncall_retro_asked(oncall) < ONCALL_QUESTIONS) {
         uint32_t question = oncall_retro_asked(oncall);
-        if (!plain_call_read(oncall_retro_question(oncall, question), line, sizeof line))
+        if (!plain_on_call_read(oncall_retro_question(oncall, question), line, sizeof line))
             return false;
         oncall_retro_write(oncall, line);
     }
@@ -98,7 +98,7 @@ static void cause_say(const struct oncall *oncall, enum language language)
 {
     for (size_t i = 0; i < ONCALL_OPENED; i++) {
         printf("\n%s\n", oncall_opened[i].heading.in[language]);
-        plain_call_part(oncall, oncall_opened[i].part);
+        plain_on_call_part(oncall, oncall_opened[i].part);
     }
 }
 
@@ -114,16 +114,17 @@ static bool begin_again(struct oncall *oncall, enum language language)
     char line[LINE_BYTES];
     struct error error;
     int64_t failed = -1;
-    if (!plain_call_read(tr(language, "How many requests will fail this time?",
-                            "이번에는 요청이 몇 건 실패할까요?"),
-                         line, sizeof line))
+    if (!plain_on_call_read(tr(language, "How many requests will fail this time?",
+                               "이번에는 요청이 몇 건 실패할까요?"),
+                            line, sizeof line))
         return false;
     if (!lesson_guess_number(line, &failed))
         failed = -1;
     return oncall_again(oncall, failed, &error);
 }
 
-bool plain_call_retro(struct oncall *oncall, const struct plain_player *player, uint64_t started_ms)
+bool plain_on_call_retro(struct oncall *oncall, const struct plain_player *player,
+                         uint64_t started_ms)
 {
     const enum language language = player->language;
     char line[LINE_BYTES];
@@ -153,7 +154,7 @@ bool plain_call_retro(struct oncall *oncall, const struct plain_player *player, 
                   "재도전은 1, 회고 저장(Markdown)은 3, 종료는 Enter를 누르세요."),
                tr(language, "share saves a world file that replays this run.",
                   "share를 입력하면 이번 실행을 재현하는 시나리오 파일을 저장합니다."));
-        if (!plain_call_read("", line, sizeof line) || !line[0])
+        if (!plain_on_call_read("", line, sizeof line) || !line[0])
             return false;
         if (strcmp(line, "1") == 0)
             return begin_again(oncall, language);

@@ -231,7 +231,7 @@ static void search_experiment(const struct query *query, const struct experiment
 static void search_systems(const struct query *query)
 {
     uint32_t count;
-    struct content *places = places_list(SHELF_WORLDS, &count);
+    struct content *places = content_paths_list(SHELF_WORLDS, &count);
     for (uint32_t i = 0; i < count; i++) {
         char titles[LANGUAGES][WORLD_TITLE_BYTES], names[512] = "";
         const char *file = strrchr(places[i].path, '/') + 1;
@@ -245,7 +245,7 @@ static void search_systems(const struct query *query)
                     (struct found_row){.kind = FOUND_SYSTEM, .score = score, .tag = &system_tag},
                     titles[query->language], file);
     }
-    places_free(places, count);
+    content_paths_free(places, count);
 }
 
 static void search_page(const struct query *query, const struct words *tag, const char *name,

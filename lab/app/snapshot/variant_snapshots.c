@@ -10,7 +10,7 @@ static void charts_copy(struct look *to, const struct look *from)
 {
     to->chart_count = from->chart_count;
     memcpy(to->charts, from->charts, sizeof to->charts);
-    tracks_copy(&to->tracks, &from->tracks);
+    metric_history_copy(&to->tracks, &from->tracks);
 }
 
 void twins_follow(struct model *model)
@@ -76,7 +76,7 @@ void twins_sample(struct model *model)
     twins_follow(model);
     for (uint32_t i = 0; i < count; i++) {
         struct look *look = &model->twins.looks[i];
-        tracks_sample(&look->tracks, session_variant(model->session, i)->world);
+        metric_history_sample(&look->tracks, session_variant(model->session, i)->world);
         for (uint32_t k = 0; k < look->chart_count; k++)
             look_sample(look, k, session_now(model->session),
                         now_of(session_variant(model->session, i)->world, &look->charts[k].metric));

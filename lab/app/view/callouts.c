@@ -26,9 +26,9 @@ struct plan {
     struct rect area;
     struct pointer pointers[PICTURE_MAX_CALLOUTS];
     int count;
-    unsigned side; /* The case that is drawn, or SKETCH_ALL_SIDES. */
+    unsigned side; /* The case that is drawn, or OFFSCREEN_ALL_SIDES. */
     int height;    /* The rows of the sketch.  In a list, 0 leaves out the minor lines. */
-    struct sketch sketch;
+    struct offscreen sketch;
 };
 
 /* --- Finding the parts ------------------------------------------------------------------------ */
@@ -97,7 +97,7 @@ static void sides_choose(struct plan *plan)
             plan->pointers[i].side = fallback;
     plan->side = named == 1 || (stage->sides == 1 && !stage->picture->whole) ? 0
                  : named == 2                                                ? 1
-                                                                             : SKETCH_ALL_SIDES;
+                                                                             : OFFSCREEN_ALL_SIDES;
 }
 
 /* A picture of all variants gives each box its variant as the second name. */
@@ -189,7 +189,7 @@ static int columns_needed(const struct plan *plan, const struct pointer *pointer
 {
     int max =
         ui_min(MAX_TEXT_COLUMNS, plan->area.columns / plan->count - TEXT_INDENT - CALLOUT_GAP);
-    int rows = MAX_TEXT_ROWS - (plan->height <= SKETCH_MIN_ROWS + 1), columns = MIN_TEXT_COLUMNS;
+    int rows = MAX_TEXT_ROWS - (plan->height <= OFFSCREEN_MIN_ROWS + 1), columns = MIN_TEXT_COLUMNS;
     while (columns < max && ui_paragraph_rows(columns, pointer->callout->text) > rows)
         columns++;
     return TEXT_INDENT + columns;
@@ -221,7 +221,7 @@ static void columns_assign(struct plan *plan)
     }
 }
 
-static bool is_covered(const struct sketch *sketch, const struct pointer *pointer)
+static bool is_covered(const struct offscreen *sketch, const struct pointer *pointer)
 {
     const struct canvas *canvas = &sketch->canvas;
     for (int row = target_end(pointer); row < sketch->bottom; row++)
@@ -263,7 +263,8 @@ static int below_draw(struct plan *plan, struct canvas *canvas)
     int row = plan->sketch.bottom - plan->sketch.top + 1, rows = 0;
     columns_assign(plan);
     if (canvas)
-        sketch_copy(&plan->sketch, plan->sketch.top, plan->sketch.bottom, canvas, ui_whole(canvas));
+        offscreen_copy(&plan->sketch, plan->sketch.top, plan->sketch.bottom, canvas,
+                       ui_whole(canvas));
     for (int i = 0; i < plan->count; i++) {
         if (canvas)
             arrow_draw(plan, &plan->pointers[i], i + 1, canvas);
@@ -284,8 +285,8 @@ static int between_draw(struct plan *plan, struct canvas *canvas)
                                             : plan->sketch.bottom;
         end = ui_max(end, copied);
         if (canvas)
-            sketch_copy(&plan->sketch, copied, end, canvas,
-                        (struct rect){row, 0, canvas->rows - row, canvas->columns});
+            offscreen_copy(&plan->sketch, copied, end, canvas,
+                           (struct rect){row, 0, canvas->rows - row, canvas->columns});
         row += end - copied;
         copied = end;
         if (pointer)
@@ -309,9 +310,10 @@ static int list_item_draw(struct plan *plan, const struct ui_part *part, struct 
     if (!named && plan->count && plan->height == 0)
         return row;
     struct rect area = {row, 0, canvas ? canvas->rows - row : 0, plan->area.columns};
-    area.rows = sketch_row_draw(plan->stage, canvas, area, &part->box, named && plan->height > 1);
+    area.rows =
+        offscreen_row_draw(plan->stage, canvas, area, &part->box, named && plan->height > 1);
     if (canvas && !named && plan->count)
-        sketch_dim(canvas, area, NULL, 0);
+        offscreen_dim(canvas, area, NULL, 0);
     row += area.rows;
     for (int i = 0; i < plan->count; i++)
         if (pointed[i])
@@ -323,12 +325,12 @@ static int list_item_draw(struct plan *plan, const struct ui_part *part, struct 
 static int list_draw(struct plan *plan, struct canvas *canvas)
 {
     struct stage *stage = plan->stage;
-    bool both = plan->side == SKETCH_ALL_SIDES && stage->sides > 1 && !stage->picture->whole;
+    bool both = plan->side == OFFSCREEN_ALL_SIDES && stage->sides > 1 && !stage->picture->whole;
     int row = 0, number = 0;
     for (unsigned i = 0; i <= both; i++) {
-        unsigned side = plan->side == SKETCH_ALL_SIDES ? i : plan->side;
-        sketch_draw(&plan->sketch, stage, side, &(struct canvas){.large = true}, PICTURE_MAX_ROWS,
-                    SKETCH_WIDE_COLUMNS);
+        unsigned side = plan->side == OFFSCREEN_ALL_SIDES ? i : plan->side;
+        offscreen_draw(&plan->sketch, stage, side, &(struct canvas){.large = true},
+                       PICTURE_MAX_ROWS, OFFSCREEN_WIDE_COLUMNS);
         for (int k = 0; k < plan->count; k++)
             if (plan->pointers[k].side == side)
                 target_find(plan, &plan->pointers[k]);
@@ -360,13 +362,13 @@ static bool comes_first(const struct pointer *a, const struct pointer *b, bool b
 /* The picture keeps its own form.  Returns the rows. */
 static int picture_form_draw(struct plan *plan, struct canvas *canvas)
 {
-    struct sketch *sketch = &plan->sketch;
+    struct offscreen *sketch = &plan->sketch;
     struct pointer *pointers = plan->pointers;
     struct rect kept[PICTURE_MAX_CALLOUTS + 1] = {0};
-    sketch_draw(sketch, plan->stage, plan->side, plan->like, plan->height, plan->area.columns);
+    offscreen_draw(sketch, plan->stage, plan->side, plan->like, plan->height, plan->area.columns);
     /* A listing is a box too, although it cannot be shown as one row. */
-    bool by_row = !(sketch_has_boxes(sketch) || plan->stage->picture->rows) || plan->like->phone ||
-                  !plan->count;
+    bool by_row = !(offscreen_has_boxes(sketch) || plan->stage->picture->rows) ||
+                  plan->like->phone || !plan->count;
     for (int i = 0; i < plan->count; i++) {
         target_find(plan, &pointers[i]);
         /* No arrow could reach a route that has another one below it. */
@@ -374,15 +376,15 @@ static int picture_form_draw(struct plan *plan, struct canvas *canvas)
                  (plan->stage->picture->rows && target_end(&pointers[i]) < sketch->bottom);
         kept[i] = pointers[i].found ? pointers[i].target : ui_whole(&sketch->canvas);
         /* A packet's notes are at both ends of its row. */
-        if (!sketch_has_boxes(sketch) && plan->side != SKETCH_ALL_SIDES &&
+        if (!offscreen_has_boxes(sketch) && plan->side != OFFSCREEN_ALL_SIDES &&
             kept[i].rows < plan->height)
             kept[i] = (struct rect){kept[i].row, 0, kept[i].rows, plan->area.columns};
     }
-    if (plan->side == SKETCH_ALL_SIDES && plan->stage->sides > 1 && !plan->stage->picture->whole)
+    if (plan->side == OFFSCREEN_ALL_SIDES && plan->stage->sides > 1 && !plan->stage->picture->whole)
         kept[plan->count] =
             (struct rect){sketch->top, 0, 1, plan->area.columns}; /* The cases' headings. */
     if (plan->count)
-        sketch_dim(&sketch->canvas, ui_whole(&sketch->canvas), kept, plan->count + 1);
+        offscreen_dim(&sketch->canvas, ui_whole(&sketch->canvas), kept, plan->count + 1);
     if (plan->count > 1 && comes_first(&pointers[1], &pointers[0], by_row)) {
         struct pointer first = pointers[1];
         pointers[1] = pointers[0];
@@ -408,14 +410,14 @@ static int layout_fit(struct plan *plan, layout_function *layout, int max_height
 static struct callout_layout callouts_draw(struct plan *plan, struct canvas *canvas)
 {
     struct stage *stage = plan->stage;
-    int max_height = sketch_rows(stage, plan->side, plan->area.columns, plan->area.rows);
-    bool headings = plan->side == SKETCH_ALL_SIDES && stage->sides > 1 && !stage->picture->whole;
+    int max_height = offscreen_rows(stage, plan->side, plan->area.columns, plan->area.rows);
+    bool headings = plan->side == OFFSCREEN_ALL_SIDES && stage->sides > 1 && !stage->picture->whole;
     layout_function *layout = picture_form_draw;
-    int rows = layout_fit(plan, layout, max_height, SKETCH_MIN_ROWS + headings);
+    int rows = layout_fit(plan, layout, max_height, OFFSCREEN_MIN_ROWS + headings);
     if (plan->like->phone || !all_found(plan) || rows > plan->area.rows) {
-        sketch_draw(&plan->sketch, stage, plan->side % SKETCH_ALL_SIDES,
-                    &(struct canvas){.large = true}, PICTURE_MAX_ROWS, SKETCH_WIDE_COLUMNS);
-        if (sketch_has_boxes(&plan->sketch) && plan->count) {
+        offscreen_draw(&plan->sketch, stage, plan->side % OFFSCREEN_ALL_SIDES,
+                       &(struct canvas){.large = true}, PICTURE_MAX_ROWS, OFFSCREEN_WIDE_COLUMNS);
+        if (offscreen_has_boxes(&plan->sketch) && plan->count) {
             layout = list_draw;
             rows = layout_fit(plan, layout, 2, 0);
         }
@@ -423,7 +425,7 @@ static struct callout_layout callouts_draw(struct plan *plan, struct canvas *can
     /* A list is no help if the part is missing from it, too. */
     if (layout == list_draw && !plan->like->phone && !all_found(plan)) {
         layout = picture_form_draw;
-        rows = layout_fit(plan, layout, max_height, SKETCH_MIN_ROWS + headings);
+        rows = layout_fit(plan, layout, max_height, OFFSCREEN_MIN_ROWS + headings);
     }
     struct canvas part;
     struct rect area = plan->area;
@@ -450,7 +452,7 @@ static struct callout_layout plan_run(struct stage *stage, const struct canvas *
     plan.sketch.parts.user = &plan;
     sides_choose(&plan);
     struct callout_layout layout = callouts_draw(&plan, canvas);
-    sketch_release(&plan.sketch);
+    offscreen_release(&plan.sketch);
     memcpy(stage, saved, sizeof saved);
     return layout;
 }

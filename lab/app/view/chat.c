@@ -22,7 +22,7 @@ static const char *say(const struct model *model, const struct words *words, con
     return own ? own : tr(model->language, en, ko);
 }
 
-static const char *who_of(const struct chat_step *step, const struct chat_said *said)
+static const char *who_of(const struct paste_preview *step, const struct chat_said *said)
 {
     if (!step->reader->people || said->person < 0)
         return step->reader->people ? said->name : "";
@@ -31,7 +31,7 @@ static const char *who_of(const struct chat_step *step, const struct chat_said *
 
 static struct table measure(const struct model *model, int columns)
 {
-    const struct chat_step *step = chat_step_of(model);
+    const struct paste_preview *step = paste_preview_of(model);
     struct table table = {.who = 4, .reading = 0};
     int reason = 0;
     for (uint32_t i = 0; i < step->chat.count; i++) {
@@ -64,7 +64,7 @@ static int draw_reading(struct canvas *canvas, int row, int columns, enum style 
 static int draw_line(const struct model *model, struct canvas *canvas, const struct table *table,
                      int row, uint32_t index)
 {
-    const struct chat_step *step = chat_step_of(model);
+    const struct paste_preview *step = paste_preview_of(model);
     const struct chat_said *said = &step->said[index];
     const struct chat_line *source = &step->chat.lines[index];
     char line[CHAT_NAME_BYTES + CHAT_TEXT_BYTES + 2];
@@ -96,7 +96,7 @@ struct extent {
 static struct extent draw_lines(const struct model *model, struct canvas *canvas,
                                 const struct table *table, int top, int selected_rows)
 {
-    const struct chat_step *step = chat_step_of(model);
+    const struct paste_preview *step = paste_preview_of(model);
     struct extent extent = {0};
     int row = top;
     for (uint32_t i = 0; i < step->chat.count; i++) {
@@ -126,7 +126,7 @@ static struct extent measure_lines(const struct model *model, const struct canva
 /* Offers what can be done with the selected line, or shows the field in which it is corrected. */
 static void draw_line_tools(const struct model *model, struct canvas *canvas, struct rect area)
 {
-    const struct chat_step *step = chat_step_of(model);
+    const struct paste_preview *step = paste_preview_of(model);
     const struct chat_said *said = &step->said[step->selected];
     enum language language = model->language;
     if (step->correcting) {
@@ -139,7 +139,7 @@ static void draw_line_tools(const struct model *model, struct canvas *canvas, st
                                                   ? tr(language, "skip", "제외")
                                                   : tr(language, "use", "사용")},
                                     {"c", tr(language, "correct", "고치기")},
-                                    {"j", chat_edit_can_join(step) ? join : NULL}};
+                                    {"j", paste_edit_can_join(step) ? join : NULL}};
     int column = area.column;
     for (size_t i = 0; i < sizeof tools / sizeof *tools && tools[i][1]; i++) {
         int end = ui_printf(canvas, area.row, column, area.column + area.columns, STYLE_TEXT,
@@ -155,7 +155,7 @@ static void draw_line_tools(const struct model *model, struct canvas *canvas, st
 static void draw_table(const struct model *model, struct canvas *canvas, struct rect area,
                        const struct table *table, struct extent extent)
 {
-    const struct chat_reader *reader = chat_step_of(model)->reader;
+    const struct chat_reader *reader = paste_preview_of(model)->reader;
     const char *heading = say(model, &reader->heading, "READ AS", "읽은 내용");
     struct rect lines = {area.row + 2, area.column, area.rows - 2, area.columns};
     int total = extent.rows;
@@ -182,7 +182,7 @@ static void draw_table(const struct model *model, struct canvas *canvas, struct 
 static void draw_name_question(const struct model *model, struct canvas *canvas, struct rect area)
 {
     static const char *const digits[CHAT_PEOPLE] = {"1", "2", "3", "4"};
-    const struct chat_step *step = chat_step_of(model);
+    const struct paste_preview *step = paste_preview_of(model);
     char question[CHAT_NAME_BYTES + 160];
     int row = area.row + 1, column = area.column, end = area.column + area.columns;
     snprintf(question, sizeof question,
@@ -210,8 +210,8 @@ static void draw_name_question(const struct model *model, struct canvas *canvas,
 static void draw_buttons(const struct model *model, struct canvas *canvas, struct rect area,
                          uint32_t used)
 {
-    const struct words *use = &chat_step_of(model)->reader->button;
-    bool correcting = chat_step_of(model)->correcting;
+    const struct words *use = &paste_preview_of(model)->reader->button;
+    bool correcting = paste_preview_of(model)->correcting;
     int column = ui_button(canvas, area.row + 1, area.column,
                            &(struct ui_button){
                                .key = "Enter",
@@ -230,11 +230,11 @@ static void draw_buttons(const struct model *model, struct canvas *canvas, struc
 
 static const char *legend_of(const struct model *model)
 {
-    const struct chat_step *step = chat_step_of(model);
+    const struct paste_preview *step = paste_preview_of(model);
     if (step->unknown[0])
         return tr(model->language, UI_YOU("Esc") " discard", UI_YOU("Esc") " 버리기");
     for (uint32_t i = 0; !step->correcting && i < step->chat.count; i++)
-        if (step->chat.lines[i].name[0] && chat_step_remembers(model, step->chat.lines[i].name))
+        if (step->chat.lines[i].name[0] && paste_preview_remembers(model, step->chat.lines[i].name))
             return tr(model->language, UI_YOU("e") " change who is who",
                       UI_YOU("e") " 이름 다시 연결");
     return NULL;
@@ -242,7 +242,7 @@ static const char *legend_of(const struct model *model)
 
 void view_chat(const struct model *model, struct canvas *canvas)
 {
-    const struct chat_step *step = chat_step_of(model);
+    const struct paste_preview *step = paste_preview_of(model);
     int columns = ui_min(OVERLAY_COLUMNS, canvas->columns - 2);
     int inside = columns - (canvas->large ? 8 : 4);
     int margin = canvas->large, around = 10 + 2 * margin, max_rows = canvas->rows - 2;

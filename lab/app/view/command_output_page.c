@@ -19,7 +19,7 @@ static void draw_link(struct canvas *canvas, struct rect area, int row, const ch
 void chrome_wide_answer(const struct model *model, struct canvas *canvas)
 {
     char text[ANSWER_BYTES], title[LINE_BYTES];
-    const char *link = linked_in_answer(model);
+    const char *link = linked_run_in_answer(model);
     text_printf(&TEXT(text), "%.*s", (int)(link ? link - model->answer : ANSWER_BYTES),
                 model->answer);
     text_printf(&TEXT(title), "%s", UI_FIT(canvas->columns - 16, model->last_command));

@@ -5,7 +5,7 @@
 
 struct comparison {
     struct stage *stage, *baseline;
-    struct sketch before, after;
+    struct offscreen before, after;
 };
 
 static bool same_name(const char *a, const char *b)
@@ -14,7 +14,7 @@ static bool same_name(const char *a, const char *b)
 }
 
 /* A role, such as "master", may have moved to another component. */
-static const struct ui_part *counterpart(const struct sketch *sketch, const struct ui_box *box)
+static const struct ui_part *counterpart(const struct offscreen *sketch, const struct ui_box *box)
 {
     const struct ui_part *by_role = NULL;
     for (int i = 0; i < sketch->parts.count; i++) {
@@ -102,12 +102,12 @@ static bool box_compare(void *user, struct ui_box *box)
         if (before && before->alarm)
             amount_compare(comparison->stage, box, before, i < UI_BOX_LINES ? i : 1, columns);
     }
-    return sketch_box_has_alarm(comparison->stage, box);
+    return offscreen_box_has_alarm(comparison->stage, box);
 }
 
 static bool box_keep_alarms(void *user, struct ui_box *box)
 {
-    return sketch_box_has_alarm(user, box);
+    return offscreen_box_has_alarm(user, box);
 }
 
 static bool is_highlighted(const struct stage *stage, const struct ui_part *part)
@@ -116,8 +116,8 @@ static bool is_highlighted(const struct stage *stage, const struct ui_part *part
     for (int i = 0; i < UI_DOT_GROUPS && part->box.dots.is_limit; i++)
         dotted = dotted ||
                  (part->box.dots.groups[i].amount && part->box.dots.groups[i].style == STYLE_WARN);
-    return part->is_box && (dotted || sketch_box_has_alarm(stage, &part->box) ||
-                            sketch_meter_has_alarm(&part->box.meter));
+    return part->is_box && (dotted || offscreen_box_has_alarm(stage, &part->box) ||
+                            offscreen_meter_has_alarm(&part->box.meter));
 }
 
 /* A picture without any such box keeps its colors, because grey would hide what it does show. */
@@ -131,17 +131,17 @@ static bool has_highlight(const struct comparison *comparison)
 
 static int boxes_draw(struct comparison *comparison, struct canvas *canvas, struct rect area)
 {
-    struct sketch *after = &comparison->after;
-    const struct sketch *before = comparison->baseline ? &comparison->before : after;
+    struct offscreen *after = &comparison->after;
+    const struct offscreen *before = comparison->baseline ? &comparison->before : after;
     int top = ui_min(before->top, after->top), bottom = ui_max(before->bottom, after->bottom);
     bool dims = has_highlight(comparison);
     for (int i = 0; dims && i < after->parts.count; i++) {
         const struct ui_part *part = &after->parts.list[i];
         if (part->is_box && !is_highlighted(comparison->stage, part))
-            sketch_dim(&after->canvas, part->area, NULL, 0);
+            offscreen_dim(&after->canvas, part->area, NULL, 0);
     }
     if (canvas)
-        sketch_copy(after, top, bottom, canvas, area);
+        offscreen_copy(after, top, bottom, canvas, area);
     return bottom - top;
 }
 
@@ -154,7 +154,7 @@ static void list_fit(const struct comparison *comparison, struct rect area, int 
     for (int i = 0; i < parts->count; i++) {
         const struct ui_part *part = &parts->list[i];
         rows[i] =
-            part->is_box ? sketch_row_draw(comparison->stage, NULL, area, &part->box, false) : 0;
+            part->is_box ? offscreen_row_draw(comparison->stage, NULL, area, &part->box, false) : 0;
         excess += rows[i];
     }
     for (int pass = 0; pass < 2; pass++)
@@ -179,9 +179,9 @@ static int list_draw(struct comparison *comparison, struct canvas *canvas, struc
         struct rect item = {area.row + row, area.column, rows[i], area.columns};
         if (!item.rows || row + item.rows > area.rows)
             continue;
-        row += sketch_row_draw(comparison->stage, canvas, item, &parts->list[i].box, false);
+        row += offscreen_row_draw(comparison->stage, canvas, item, &parts->list[i].box, false);
         if (dims && !is_highlighted(comparison->stage, &parts->list[i]))
-            sketch_dim(canvas, item, NULL, 0);
+            offscreen_dim(canvas, item, NULL, 0);
     }
     return row;
 }
@@ -195,10 +195,10 @@ static void sketches_draw(struct comparison *comparison, unsigned side, const st
     comparison->after.parts.edit = baseline ? box_compare : box_keep_alarms;
     comparison->after.parts.user = baseline ? (void *)comparison : stage;
     if (baseline)
-        sketch_draw(&comparison->before, baseline, side < baseline->sides ? side : 0, like, rows,
-                    columns);
+        offscreen_draw(&comparison->before, baseline, side < baseline->sides ? side : 0, like, rows,
+                       columns);
     stage->baseline = baseline;
-    sketch_draw(&comparison->after, stage, side < stage->sides ? side : 0, like, rows, columns);
+    offscreen_draw(&comparison->after, stage, side < stage->sides ? side : 0, like, rows, columns);
     stage->baseline = NULL;
 }
 
@@ -209,18 +209,18 @@ static int compared_draw(struct stage *stage, struct stage *baseline, unsigned s
     size_t used = stage->used, baseline_used = baseline ? baseline->used : 0;
     comparison.stage = stage;
     comparison.baseline = baseline == stage ? NULL : baseline;
-    bool as_list = !stage->picture->rows && (like->phone || area.rows < SKETCH_MIN_ROWS);
+    bool as_list = !stage->picture->rows && (like->phone || area.rows < OFFSCREEN_MIN_ROWS);
     if (as_list) {
         sketches_draw(&comparison, side, &(struct canvas){.large = true, .phone = true},
-                      PICTURE_MAX_ROWS, SKETCH_WIDE_COLUMNS);
-        as_list = sketch_has_boxes(&comparison.after);
+                      PICTURE_MAX_ROWS, OFFSCREEN_WIDE_COLUMNS);
+        as_list = offscreen_has_boxes(&comparison.after);
     }
     if (!as_list)
-        sketches_draw(&comparison, side, like, sketch_rows(stage, side, area.columns, area.rows),
+        sketches_draw(&comparison, side, like, offscreen_rows(stage, side, area.columns, area.rows),
                       area.columns);
     int rows = (as_list ? list_draw : boxes_draw)(&comparison, canvas, area);
-    sketch_release(&comparison.before);
-    sketch_release(&comparison.after);
+    offscreen_release(&comparison.before);
+    offscreen_release(&comparison.after);
     stage_rewind(stage, used);
     if (baseline)
         stage_rewind(baseline, baseline_used);

@@ -37,7 +37,7 @@ bool connect_applies(const struct model *model, const struct part *part)
 
 unsigned connect_port(const struct model *model, const struct part *part)
 {
-    return part && model->ports_open ? served_port(model_world(model), part->id) : 0;
+    return part && model->ports_open ? external_ports_port(model_world(model), part->id) : 0;
 }
 
 static void offer_draw(struct canvas *canvas, struct rect inside, enum language language,

@@ -27,8 +27,8 @@ void stage_take(struct stage *stage, const struct model *model)
     stage->looks[0] = &model->look;
     stage->cases[0] = stage->cases[1] = "";
     stage->variants[0] = twins_exist(model) ? twins_focus(model) : 0;
-    stage->before[0] = before_fault(
-        before_of(model), twins_exist(model) && stage->variants[0] == twins_variant(model, 1));
+    stage->before[0] = pre_fault_fault(
+        pre_fault_of(model), twins_exist(model) && stage->variants[0] == twins_variant(model, 1));
     stage->beat = drive_moving(&model->drive) ? 1 + model->drive.beat : 0;
     stage->picture = &no_picture;
     stage->unit = figures_unit(model);
@@ -43,7 +43,7 @@ void stage_take_twins(struct stage *stage)
     for (unsigned side = 0; side < stage->sides; side++) {
         uint32_t variant = twins_variant(model, side);
         stage->variants[side] = variant;
-        stage->before[side] = before_fault(before_of(model), side);
+        stage->before[side] = pre_fault_fault(pre_fault_of(model), side);
         stage->looks[side] = &model->twins.looks[variant];
         stage->cases[side] = session_variant(model->session, variant)->name;
     }

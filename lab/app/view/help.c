@@ -293,8 +293,8 @@ static void draw_chat_link(const struct model *model, struct canvas *canvas, con
 /* A table that fits the screen should not wrap, and a link must have no border between its rows. */
 bool chrome_answer(const struct model *model, struct canvas *canvas)
 {
-    const char *link = linked_in_answer(model);
-    if (for_chat_link_shown(model)) {
+    const char *link = linked_run_in_answer(model);
+    if (share_text_link_shown(model)) {
         if ((int)strlen(link) > max_inner_columns(canvas))
             return false;
         draw_chat_link(model, canvas, link);

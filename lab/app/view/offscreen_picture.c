@@ -46,23 +46,23 @@ static void headings_lower(struct canvas *canvas)
     }
 }
 
-bool sketch_draw(struct sketch *sketch, struct stage *stage, unsigned side,
-                 const struct canvas *like, int rows, int columns)
+bool offscreen_draw(struct offscreen *sketch, struct stage *stage, unsigned side,
+                    const struct canvas *like, int rows, int columns)
 {
     struct canvas *canvas = &sketch->canvas;
-    sketch_release(sketch);
+    offscreen_release(sketch);
     if (!ui_part_begin(canvas, like, (struct rect){0, 0, rows, columns}))
         return false;
     canvas->parts = &sketch->parts;
     canvas->origin_row = canvas->origin_column = 0;
     stage->bare = true;
-    stage->alone = side != SKETCH_ALL_SIDES;
+    stage->alone = side != OFFSCREEN_ALL_SIDES;
     if (stage->alone)
         side_draw(stage, side, canvas);
     else
         picture_draw_stage(stage, canvas);
     stage->bare = stage->alone = false;
-    if (side == SKETCH_ALL_SIDES && stage->sides > 1 && !stage->picture->whole)
+    if (side == OFFSCREEN_ALL_SIDES && stage->sides > 1 && !stage->picture->whole)
         headings_lower(canvas);
     sketch->bottom = rows;
     while (sketch->bottom > 0 && canvas_is_blank(canvas, sketch->bottom - 1, 0))
@@ -72,15 +72,15 @@ bool sketch_draw(struct sketch *sketch, struct stage *stage, unsigned side,
     return true;
 }
 
-void sketch_release(struct sketch *sketch)
+void offscreen_release(struct offscreen *sketch)
 {
     canvas_release(&sketch->canvas);
     sketch->parts.count = sketch->top = sketch->bottom = 0;
 }
 
-int sketch_rows(const struct stage *stage, unsigned side, int columns, int available)
+int offscreen_rows(const struct stage *stage, unsigned side, int columns, int available)
 {
-    bool headings = side == SKETCH_ALL_SIDES && stage->sides > 1 && !stage->picture->whole;
+    bool headings = side == OFFSCREEN_ALL_SIDES && stage->sides > 1 && !stage->picture->whole;
     return ui_min(available, stage->picture->rows ? stage->picture->rows(stage, columns)
                                                   : PICTURE_MAX_ROWS + headings);
 }
@@ -96,7 +96,7 @@ static void cell_dim(struct cell *cell)
     cell->bold = false;
 }
 
-void sketch_dim(struct canvas *canvas, struct rect area, const struct rect *kept, int count)
+void offscreen_dim(struct canvas *canvas, struct rect area, const struct rect *kept, int count)
 {
     for (int row = area.row; row < ui_min(area.row + area.rows, canvas->rows); row++)
         for (int column = area.column; column < ui_min(area.column + area.columns, canvas->columns);
@@ -109,8 +109,8 @@ void sketch_dim(struct canvas *canvas, struct rect area, const struct rect *kept
         }
 }
 
-void sketch_copy(const struct sketch *sketch, int first, int end, struct canvas *canvas,
-                 struct rect area)
+void offscreen_copy(const struct offscreen *sketch, int first, int end, struct canvas *canvas,
+                    struct rect area)
 {
     struct canvas rows = sketch->canvas;
     rows.rows = ui_min(ui_min(end, rows.rows) - first, area.rows);
@@ -121,7 +121,7 @@ void sketch_copy(const struct sketch *sketch, int first, int end, struct canvas 
     canvas->scroll_most = rows.scroll_most ? rows.scroll_most : canvas->scroll_most;
 }
 
-bool sketch_has_boxes(const struct sketch *sketch)
+bool offscreen_has_boxes(const struct offscreen *sketch)
 {
     for (int i = 0; i < sketch->parts.count; i++)
         if (sketch->parts.list[i].is_box)
@@ -137,7 +137,7 @@ static bool line_has_alarm(const struct stage *stage, const char *line)
     return amount && amount->alarm;
 }
 
-bool sketch_box_has_alarm(const struct stage *stage, const struct ui_box *box)
+bool offscreen_box_has_alarm(const struct stage *stage, const struct ui_box *box)
 {
     for (int i = 0; i < UI_BOX_LINES; i++)
         if (line_has_alarm(stage, box->lines[i]))
@@ -150,7 +150,7 @@ static enum style meter_style(const struct ui_meter *meter)
     return meter->style ? meter->style : ui_utilization_style(meter->used, meter->total);
 }
 
-bool sketch_meter_has_alarm(const struct ui_meter *meter)
+bool offscreen_meter_has_alarm(const struct ui_meter *meter)
 {
     return meter->used > 0 && (meter_style(meter) == STYLE_WARN || meter_style(meter) == STYLE_BAD);
 }
@@ -159,7 +159,7 @@ static const char *meter_text(struct stage *stage, const struct ui_meter *meter)
 {
     if (!meter->total || !meter->value)
         return NULL;
-    enum style style = sketch_meter_has_alarm(meter) ? meter_style(meter) : STYLE_TEXT;
+    enum style style = offscreen_meter_has_alarm(meter) ? meter_style(meter) : STYLE_TEXT;
     return stage_print(stage, "%s%s" UI_STYLED("%s"), meter->label ? meter->label : "",
                        meter->label ? " " : "", UI_LETTER(style | STYLE_BOLD), meter->value);
 }
@@ -169,7 +169,7 @@ static int box_lines(struct stage *stage, const struct ui_box *box, int columns,
 {
     int count = 0;
     /* A meter with a style of its own is the box's subject, and not the load of a resource. */
-    bool meter_leads = sketch_meter_has_alarm(&box->meter) || box->meter.style;
+    bool meter_leads = offscreen_meter_has_alarm(&box->meter) || box->meter.style;
     for (int alarms = 1; alarms >= 0; alarms--) {
         for (int i = 0; i < UI_BOX_LINES; i++) {
             const char *line = UI_FIT(columns, box->lines[i], box->short_lines[i]);
@@ -185,8 +185,8 @@ static int box_lines(struct stage *stage, const struct ui_box *box, int columns,
     return count;
 }
 
-int sketch_row_draw(struct stage *stage, struct canvas *canvas, struct rect area,
-                    const struct ui_box *box, bool detailed)
+int offscreen_row_draw(struct stage *stage, struct canvas *canvas, struct rect area,
+                       const struct ui_box *box, bool detailed)
 {
     const char *lines[UI_BOX_LINES + 2], *title = box->title ? box->title : "";
     if (box->state)
@@ -235,18 +235,20 @@ static bool boxes_look_alike(const struct ui_box *a, const struct ui_box *b)
 
 bool picture_cases_look_alike(struct stage *stage)
 {
-    static struct sketch sketches[STAGE_SIDES]; /* They are too large for the web page's stack. */
+    static struct offscreen
+        sketches[STAGE_SIDES]; /* They are too large for the web page's stack. */
     const struct ui_parts *left = &sketches[0].parts, *right = &sketches[1].parts;
     size_t used = stage->used;
     bool alike = stage->sides == STAGE_SIDES && !stage->picture->whole;
     for (unsigned side = 0; side < STAGE_SIDES; side++)
-        alike = alike && sketch_draw(&sketches[side], stage, side, &(struct canvas){.large = true},
-                                     PICTURE_MAX_ROWS, SKETCH_WIDE_COLUMNS);
-    alike = alike && sketch_has_boxes(&sketches[0]) && left->count == right->count;
+        alike =
+            alike && offscreen_draw(&sketches[side], stage, side, &(struct canvas){.large = true},
+                                    PICTURE_MAX_ROWS, OFFSCREEN_WIDE_COLUMNS);
+    alike = alike && offscreen_has_boxes(&sketches[0]) && left->count == right->count;
     for (int i = 0; alike && i < left->count; i++)
         alike = boxes_look_alike(&left->list[i].box, &right->list[i].box);
     for (unsigned side = 0; side < STAGE_SIDES; side++)
-        sketch_release(&sketches[side]);
+        offscreen_release(&sketches[side]);
     stage_rewind(stage, used);
     return alike;
 }
@@ -254,17 +256,17 @@ bool picture_cases_look_alike(struct stage *stage)
 static int guess_draw(struct stage *stage, const struct canvas *like, struct canvas *canvas,
                       struct rect area)
 {
-    static struct sketch sketch;
+    static struct offscreen sketch;
     size_t used = stage->used;
     bool was_open = stage->open;
     stage->open = true;
-    unsigned side = picture_cases_look_alike(stage) ? 0 : SKETCH_ALL_SIDES;
-    sketch_draw(&sketch, stage, side, like, sketch_rows(stage, side, area.columns, area.rows),
-                area.columns);
+    unsigned side = picture_cases_look_alike(stage) ? 0 : OFFSCREEN_ALL_SIDES;
+    offscreen_draw(&sketch, stage, side, like, offscreen_rows(stage, side, area.columns, area.rows),
+                   area.columns);
     int rows = sketch.bottom - sketch.top;
     if (canvas)
-        sketch_copy(&sketch, sketch.top, sketch.bottom, canvas, area);
-    sketch_release(&sketch);
+        offscreen_copy(&sketch, sketch.top, sketch.bottom, canvas, area);
+    offscreen_release(&sketch);
     stage->open = was_open;
     stage_rewind(stage, used);
     return rows;

@@ -20,7 +20,7 @@ static unsigned topic_kinds(const char *topic)
         at++;
         text_printf(&TEXT(place), "%.*s", (int)strcspn(at, "}"), at);
         if (metric_name_parse(&metric, place))
-            kinds |= 1u << collision_kind_of_metric(metric.name);
+            kinds |= 1u << race_replay_kind_of_metric(metric.name);
     }
     return kinds;
 }
@@ -40,7 +40,7 @@ void collision_view_open(struct collision_view *view, struct session *session, u
             const bool is_first_pass = k < ANOMALY_KINDS * variants;
             if ((mask >> variant & 1) && (first_kinds >> kind & 1) == is_first_pass &&
                 view->count < ANOMALY_PAIRS_MAX &&
-                collision_list(session_variant(session, variant)->world, 0, kind, pairs) > i) {
+                race_replay_list(session_variant(session, variant)->world, 0, kind, pairs) > i) {
                 view->pairs[view->count++] = (struct collision_pair){variant, pairs[i]};
                 found++;
             }
@@ -55,14 +55,14 @@ void collision_view_step(struct collision_view *view, int by)
         view->index = (view->index + (by < 0 ? view->count - 1 : 1)) % view->count;
 }
 
-static void rewrite_rows_as_commands(struct collision *collision, const struct model *model,
+static void rewrite_rows_as_commands(struct race_replay *collision, const struct model *model,
                                      collision_label *label)
 {
-    struct collision_row *end = collision->rows + collision->row_count;
+    struct race_replay_row *end = collision->rows + collision->row_count;
     bool has_column = false;
-    for (const struct collision_row *row = collision->rows; row < end; row++)
+    for (const struct race_replay_row *row = collision->rows; row < end; row++)
         has_column |= code_column_name(model, label, &row->command) != NULL;
-    for (struct collision_row *row = collision->rows; has_column && row < end; row++) {
+    for (struct race_replay_row *row = collision->rows; has_column && row < end; row++) {
         size_t prefix = (size_t)row->step.variable_at + row->step.variable_bytes;
         if (!row->code[0])
             continue;
@@ -72,8 +72,8 @@ static void rewrite_rows_as_commands(struct collision *collision, const struct m
     }
 }
 
-const struct collision *collision_view_read(struct collision_view *view, const struct model *model,
-                                            collision_label *label)
+const struct race_replay *collision_view_read(struct collision_view *view,
+                                              const struct model *model, collision_label *label)
 {
     const struct collision_pair *pair = &view->pairs[view->index];
     const struct world *world = session_variant(model->session, pair->variant)->world;
@@ -82,8 +82,8 @@ const struct collision *collision_view_read(struct collision_view *view, const s
                            : NULL;
     if (view->loaded && view->language == model->language)
         return &view->collision;
-    if (!collision_read(model->session, pair->variant, &pair->anomaly, name, &view->collision))
-        view->collision = (struct collision){0};
+    if (!race_replay_read(model->session, pair->variant, &pair->anomaly, name, &view->collision))
+        view->collision = (struct race_replay){0};
     rewrite_rows_as_commands(&view->collision, model, label);
     view->loaded = true;
     view->language = model->language;
@@ -92,10 +92,10 @@ const struct collision *collision_view_read(struct collision_view *view, const s
 
 /* --- Layout ----------------------------------------------------------------------------------- */
 
-/* One or more rows that share a place on the screen.  The texts are indexed by collision_side. */
+/* One or more rows that share a place on the screen.  The texts are indexed by race_replay_side. */
 struct line {
-    const struct collision_row *row; /* The row with the arrow, or else the last one. */
-    enum collision_bar bars[2];
+    const struct race_replay_row *row; /* The row with the arrow, or else the last one. */
+    enum race_replay_bar bars[2];
     char texts[3][TEXT_BYTES];
     int height;
 };
@@ -104,34 +104,34 @@ struct layout {
     bool stacked;
     int indent, box_columns, middle_columns, text_columns[3];
     int count, omitted, height;
-    struct line lines[COLLISION_ROWS_MAX];
+    struct line lines[RACE_REPLAY_ROWS_MAX];
 };
 
 /* The least important rows are omitted first.  Nothing after the anomaly can have caused it. */
-static int importance(const struct collision *collision, const struct collision_row *row)
+static int importance(const struct race_replay *collision, const struct race_replay_row *row)
 {
     const enum step_type type = row->step.type;
     bool matters = false;
-    for (const struct collision_row *later = row; later < collision->rows + collision->row_count;
+    for (const struct race_replay_row *later = row; later < collision->rows + collision->row_count;
          later++)
         matters |= later->wrong;
     if (row->wrong || !matters)
         return row->wrong ? 6 : 0;
     if (step_class_of(type) == STEP_CLASS_QUEUE)
         return 4;
-    if (row->side == COLLISION_BETWEEN || row->tone == NOTE_FAILURE ||
+    if (row->side == RACE_REPLAY_BETWEEN || row->tone == NOTE_FAILURE ||
         (collision->kind == ANOMALY_DEADLOCK && row->tone == NOTE_WAITS))
         return 5;
     if (row->arrow != ARROW_ABSENT)
         return collision->kind == ANOMALY_DEADLOCK && row->arrow == ARROW_WRITE ? 3 : 4;
-    if (collision->kind == ANOMALY_LOST_UPDATE && row->side == COLLISION_B && type == STEP_UPDATE)
+    if (collision->kind == ANOMALY_LOST_UPDATE && row->side == RACE_REPLAY_B && type == STEP_UPDATE)
         return 3;
     if (step_class_of(type) == STEP_CLASS_LOCK || type == STEP_ABSENT)
         return 2 + (type == STEP_UNLOCK && row->bars[!row->side] == BAR_WAITS); /* A handover. */
     return 1 + (row->tone != NOTE_PLAIN);
 }
 
-const char *collision_code_fit(struct collision_row *row, int columns)
+const char *collision_code_fit(struct race_replay_row *row, int columns)
 {
     char *variable = row->code + row->step.variable_at, *space;
     const char *step = variable + row->step.variable_bytes;
@@ -144,18 +144,18 @@ const char *collision_code_fit(struct collision_row *row, int columns)
 }
 
 static void row_text_add(struct text *text, const struct layout *layout,
-                         const struct collision_row *row)
+                         const struct race_replay_row *row)
 {
     static const enum style tones[] = {STYLE_MUTED, STYLE_STRONG, STYLE_WARN, STYLE_GOOD,
                                        STYLE_BAD | STYLE_BOLD};
     const int columns = layout->text_columns[row->side] - 2 * layout->stacked;
-    struct collision_row copy = *row;
+    struct race_replay_row copy = *row;
     const char *code = collision_code_fit(&copy, columns), *note = row->note;
     const bool fits = ui_width(code) + 2 + ui_width(note) <= columns;
     /* The arrow already shows the value that was read, so it is not worth another line. */
     if (!fits && !layout->stacked && row->arrow_replaces_note && row->tone == NOTE_VALUE)
         note = "";
-    if (layout->stacked && row->side != COLLISION_BETWEEN)
+    if (layout->stacked && row->side != RACE_REPLAY_BETWEEN)
         text_printf(text, UI_STRONG("%c") " ", 'A' + row->side);
     text_printf(text, UI_CODE("%s") "%s" UI_STYLED("%s"), code,
                 !code[0] || !note[0] ? ""
@@ -167,16 +167,16 @@ static void row_text_add(struct text *text, const struct layout *layout,
 }
 
 /* Simultaneous steps of A and B share a line.  With `joins`, so do consecutive plain steps. */
-static void line_append(struct layout *layout, const struct collision_row *row, bool joins)
+static void line_append(struct layout *layout, const struct race_replay_row *row, bool joins)
 {
     char text[TEXT_BYTES];
     row_text_add(&TEXT(text), layout, row);
     struct line *line = &layout->lines[ui_max(0, layout->count - 1)];
-    const struct collision_row *last = layout->count ? line->row : NULL;
+    const struct race_replay_row *last = layout->count ? line->row : NULL;
     const int columns = layout->text_columns[row->side];
     char *own = line->texts[row->side];
-    const bool shares = last && !layout->stacked && last->side != COLLISION_BETWEEN &&
-                        row->side != COLLISION_BETWEEN && last->arrow == ARROW_ABSENT;
+    const bool shares = last && !layout->stacked && last->side != RACE_REPLAY_BETWEEN &&
+                        row->side != RACE_REPLAY_BETWEEN && last->arrow == ARROW_ABSENT;
     joins = joins && shares && last->side == row->side && !last->note[0] && row->code[0] &&
             (row->arrow == ARROW_ABSENT || row->time_ns == last->time_ns) &&
             ui_width(own) + 2 + ui_width(text) <= columns && !strchr(text, '\n');
@@ -194,9 +194,10 @@ static void line_append(struct layout *layout, const struct collision_row *row, 
     layout->height += line->height;
 }
 
-static void lay_out(struct layout *layout, const struct collision *collision, int columns, int rows)
+static void lay_out(struct layout *layout, const struct race_replay *collision, int columns,
+                    int rows)
 {
-    bool omitted[COLLISION_ROWS_MAX] = {0};
+    bool omitted[RACE_REPLAY_ROWS_MAX] = {0};
     int middle = ui_width(collision->shared_title) + 2;
     for (uint32_t i = 0; i < collision->row_count; i++)
         middle = ui_max(middle, ui_width(collision->rows[i].shared) + 6);
@@ -204,13 +205,13 @@ static void lay_out(struct layout *layout, const struct collision *collision, in
     layout->indent = columns < 100 ? 3 : 4;
     layout->middle_columns = ui_min(ui_max(middle, columns / 7), columns / 4);
     layout->box_columns = (columns - TIME_COLUMNS - layout->middle_columns) /
-                          (collision->sides[COLLISION_B].title[0] ? 2 : 1);
+                          (collision->sides[RACE_REPLAY_B].title[0] ? 2 : 1);
     layout->box_columns = ui_min(layout->box_columns, 56);
-    layout->text_columns[COLLISION_A] = layout->text_columns[COLLISION_B] =
+    layout->text_columns[RACE_REPLAY_A] = layout->text_columns[RACE_REPLAY_B] =
         layout->stacked ? columns - TIME_COLUMNS - 3 : layout->box_columns - layout->indent - 1;
-    layout->text_columns[COLLISION_BETWEEN] = columns - TIME_COLUMNS - (layout->stacked ? 3 : 10);
+    layout->text_columns[RACE_REPLAY_BETWEEN] = columns - TIME_COLUMNS - (layout->stacked ? 3 : 10);
     for (int pass = 0; pass <= (int)collision->row_count + 1; pass++) {
-        const struct collision_row *minor = NULL;
+        const struct race_replay_row *minor = NULL;
         layout->count = 0;
         layout->omitted = ui_max(0, pass - 1);
         layout->height = layout->stacked ? 4 : 2;
@@ -228,7 +229,7 @@ static void lay_out(struct layout *layout, const struct collision *collision, in
     }
 }
 
-int collision_rows(const struct collision *collision, int columns, int max_rows)
+int collision_rows(const struct race_replay *collision, int columns, int max_rows)
 {
     struct layout layout;
     lay_out(&layout, collision, columns, max_rows);
@@ -237,23 +238,23 @@ int collision_rows(const struct collision *collision, int columns, int max_rows)
 
 /* --- Drawing ---------------------------------------------------------------------------------- */
 
-void collision_arrow_draw(struct canvas *canvas, struct rect area, const struct collision_row *row,
-                          bool red)
+void collision_arrow_draw(struct canvas *canvas, struct rect area,
+                          const struct race_replay_row *row, bool red)
 {
     const enum style style = red ? STYLE_BAD : STYLE_LINE;
     const int width = ui_min(ui_width(row->shared), area.columns - 4);
     const int column = area.column + (area.columns - width + 1) / 2;
-    const int from = row->side == COLLISION_A ? area.column : column + width + 1;
-    const int end = row->side == COLLISION_A ? column - 1 : area.column + area.columns;
-    const bool points_right = (row->arrow == ARROW_WRITE) == (row->side == COLLISION_A);
+    const int from = row->side == RACE_REPLAY_A ? area.column : column + width + 1;
+    const int end = row->side == RACE_REPLAY_A ? column - 1 : area.column + area.columns;
+    const bool points_right = (row->arrow == ARROW_WRITE) == (row->side == RACE_REPLAY_A);
     ui_repeat(canvas, area.row, from, end - from, style, "─");
     ui_text(canvas, area.row, points_right ? end - 1 : from, 0, style, points_right ? "▶" : "◀");
     ui_text_ellipsis(canvas, area.row, column, column + width,
                      red ? STYLE_BAD | STYLE_BOLD : STYLE_TEXT, row->shared);
 }
 
-const char *collision_own_fault(const struct collision *collision, const struct collision_row *row,
-                                int side)
+const char *collision_own_fault(const struct race_replay *collision,
+                                const struct race_replay_row *row, int side)
 {
     const char *process = collision->sides[side].process;
     const bool own = row->fault.process[0] && collision->sides[1].title[0] &&
@@ -263,36 +264,36 @@ const char *collision_own_fault(const struct collision *collision, const struct 
 }
 
 static void line_draw(struct canvas *canvas, struct rect area, const struct layout *layout,
-                      const struct collision *collision, const struct line *line)
+                      const struct race_replay *collision, const struct line *line)
 {
     static const char *const bars[] = {"", UI_LINE("│"), UI_FLOW("┃"), UI_WARN("┊")};
     const struct rect middle = {area.row, area.column + layout->box_columns, 1,
                                 layout->middle_columns};
     const int lefts[] = {area.column, middle.column + middle.columns};
-    const char *between = line->texts[COLLISION_BETWEEN];
+    const char *between = line->texts[RACE_REPLAY_BETWEEN];
     for (int i = 0; !layout->stacked && i < line->height; i++)
         if (i > 0 || line->row->arrow == ARROW_ABSENT)
             ui_text(canvas, area.row + i, middle.column + middle.columns / 2, 0, STYLE_LINE, "┊");
     if (!layout->stacked && line->row->arrow != ARROW_ABSENT)
         collision_arrow_draw(canvas, middle, line->row, line->row->wrong);
-    for (int side = 0; side <= COLLISION_BETWEEN; side++) {
+    for (int side = 0; side <= RACE_REPLAY_BETWEEN; side++) {
         int column = layout->stacked ? area.column + 3 : lefts[side % 2] + layout->indent;
-        for (int i = 0; side != COLLISION_BETWEEN && i < line->height; i++)
+        for (int i = 0; side != RACE_REPLAY_BETWEEN && i < line->height; i++)
             ui_text(canvas, area.row + i, layout->stacked ? area.column + side : column - 2, 0,
                     STYLE_TEXT,
                     line->bars[side] == BAR_RUNS && layout->indent < 4 && !layout->stacked
                         ? ""
                         : bars[line->bars[side]]);
-        const char *fault = side == COLLISION_BETWEEN || layout->stacked
+        const char *fault = side == RACE_REPLAY_BETWEEN || layout->stacked
                                 ? NULL
                                 : collision_own_fault(collision, line->row, side);
         if (fault && ui_width(fault) <= layout->text_columns[side]) {
             ui_text(canvas, area.row, column, 0, STYLE_WARN | STYLE_BOLD, fault);
             between = "";
         }
-        if (side == COLLISION_BETWEEN && !*between)
+        if (side == RACE_REPLAY_BETWEEN && !*between)
             break;
-        if (side == COLLISION_BETWEEN && !layout->stacked) {
+        if (side == RACE_REPLAY_BETWEEN && !layout->stacked) {
             const int end = lefts[1] + (line->bars[1] ? layout->indent - 2 : 0);
             ui_repeat(canvas, area.row, column, end - column, STYLE_LINE, "─");
             const int width = ui_min(ui_width(between), layout->text_columns[side]);
@@ -308,7 +309,7 @@ static void line_draw(struct canvas *canvas, struct rect area, const struct layo
 
 /* Draws the titles and the legend, and returns the first row for the steps. */
 static int frames_draw(struct stage *stage, struct canvas *canvas, struct rect area,
-                       const struct layout *layout, const struct collision *collision)
+                       const struct layout *layout, const struct race_replay *collision)
 {
     const enum language language = stage->model->language;
     unsigned bars = 0;
@@ -367,7 +368,7 @@ static int frames_draw(struct stage *stage, struct canvas *canvas, struct rect a
 }
 
 void collision_draw(struct stage *stage, struct canvas *canvas, struct rect area,
-                    const struct collision *collision)
+                    const struct race_replay *collision)
 {
     struct layout layout;
     lay_out(&layout, collision, area.columns, area.rows);

@@ -14,7 +14,7 @@ struct collision_view {
     uint32_t count, index;
     bool loaded; /* `collision` is the replay of the selected pair, in `language`. */
     enum language language;
-    struct collision collision;
+    struct race_replay collision;
 };
 
 /* Lists the pairs of the variants in `mask`, alternating between variants and kinds.  A kind comes
@@ -25,25 +25,25 @@ void collision_view_step(struct collision_view *view, int by);
 /* Returns the selected pair, which is replayed only once.  The view must have a pair.  `label` is
  * a stage's, or NULL. */
 typedef const char *collision_label(const struct model *model, const char *name);
-const struct collision *collision_view_read(struct collision_view *view, const struct model *model,
-                                            collision_label *label);
+const struct race_replay *collision_view_read(struct collision_view *view,
+                                              const struct model *model, collision_label *label);
 
 /* Returns the height of the drawing, which omits minor steps to stay within `max_rows`. */
-int collision_rows(const struct collision *collision, int columns, int max_rows);
+int collision_rows(const struct race_replay *collision, int columns, int max_rows);
 void collision_draw(struct stage *stage, struct canvas *canvas, struct rect area,
-                    const struct collision *collision);
+                    const struct race_replay *collision);
 
 /* --- Shared with race_replay_summary.c ----------------------------------------------------------
  */
 
 /* Shortens a step that is too wide.  It loses its variable, and then its options. */
-const char *collision_code_fit(struct collision_row *row, int columns);
+const char *collision_code_fit(struct race_replay_row *row, int columns);
 /* Draws the shared value in the middle of `area`, with an arrow to or from the row's request. */
-void collision_arrow_draw(struct canvas *canvas, struct rect area, const struct collision_row *row,
-                          bool red);
+void collision_arrow_draw(struct canvas *canvas, struct rect area,
+                          const struct race_replay_row *row, bool red);
 /* A fault of one side's process belongs in that side's box, because a rule across both boxes would
  * suggest that it struck the other side too.  Returns the note without the name, or NULL. */
-const char *collision_own_fault(const struct collision *collision, const struct collision_row *row,
-                                int side);
+const char *collision_own_fault(const struct race_replay *collision,
+                                const struct race_replay_row *row, int side);
 
 #endif

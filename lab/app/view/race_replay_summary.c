@@ -24,8 +24,8 @@ enum rank {
 };
 
 struct summary_step {
-    struct collision_row row;
-    enum collision_bar bars_after[2];
+    struct race_replay_row row;
+    enum race_replay_bar bars_after[2];
     const struct picture_callout *callout; /* Or NULL. */
     enum rank rank;
     const char *text;
@@ -34,23 +34,23 @@ struct summary_step {
 
 struct summary_layout {
     struct stage *stage;
-    const struct collision *collision;
+    const struct race_replay *collision;
     bool stacked, greyed, all_found;
     int padding, indent, box_columns, middle_columns, text_columns, rows, count;
-    struct summary_step steps[COLLISION_ROWS_MAX];
+    struct summary_step steps[RACE_REPLAY_ROWS_MAX];
 };
 
 /* --- Choosing the steps ----------------------------------------------------------------------- */
 
-static enum rank rank_of(const struct collision *collision, const struct collision_row *row)
+static enum rank rank_of(const struct race_replay *collision, const struct race_replay_row *row)
 {
     const enum step_type type = row->step.type;
     const bool is_deadlock = collision->kind == ANOMALY_DEADLOCK;
     if (row->wrong) /* Between the requests, it is only a later victim. */
-        return row->side == COLLISION_BETWEEN ? RANK_HIDDEN : RANK_REQUIRED;
+        return row->side == RACE_REPLAY_BETWEEN ? RANK_HIDDEN : RANK_REQUIRED;
     if (row->tone == NOTE_FAILURE || (is_deadlock && row->tone == NOTE_WAITS))
         return RANK_FAILURE;
-    if (row->side == COLLISION_BETWEEN)
+    if (row->side == RACE_REPLAY_BETWEEN)
         return row->tone == NOTE_PLAIN ? RANK_HIDDEN : RANK_EVENT;
     if (row->arrow != ARROW_ABSENT) /* The locks of new rows play no part in a deadlock. */
         return is_deadlock && type == STEP_INSERT ? RANK_HIDDEN : RANK_SHARED;
@@ -70,8 +70,8 @@ static enum rank rank_of(const struct collision *collision, const struct collisi
  * that is when it took effect. */
 static void join_outcome(struct summary_layout *layout, struct summary_step *outcome)
 {
-    const enum collision_side side = outcome->row.side;
-    if (side == COLLISION_BETWEEN || outcome->row.code[0])
+    const enum race_replay_side side = outcome->row.side;
+    if (side == RACE_REPLAY_BETWEEN || outcome->row.code[0])
         return;
     for (struct summary_step *start = outcome; start-- > layout->steps;) {
         if (start->row.side != side)
@@ -90,14 +90,14 @@ static void join_outcome(struct summary_layout *layout, struct summary_step *out
 }
 
 /* A fault of one request's process is shown as a step of that request. */
-static void move_own_fault(const struct collision *collision, struct collision_row *row)
+static void move_own_fault(const struct race_replay *collision, struct race_replay_row *row)
 {
-    for (int side = 0; row->side == COLLISION_BETWEEN && side < 2; side++) {
+    for (int side = 0; row->side == RACE_REPLAY_BETWEEN && side < 2; side++) {
         const char *words = collision_own_fault(collision, row, side);
         if (!words)
             continue;
         text_add(&TEXT_CLEARED(row->note), words);
-        row->side = (enum collision_side)side;
+        row->side = (enum race_replay_side)side;
     }
 }
 
@@ -108,7 +108,7 @@ static void hide_repeated(struct summary_layout *layout, struct summary_step *st
     for (struct summary_step *other = layout->steps; other < step; other++) {
         if (other->row.side != step->row.side || other->rank == RANK_HIDDEN)
             continue;
-        if (step->row.side == COLLISION_BETWEEN && !step->callout &&
+        if (step->row.side == RACE_REPLAY_BETWEEN && !step->callout &&
             strcmp(other->row.note, step->row.note) == 0)
             step->rank = RANK_HIDDEN;
         if (step->row.wrong && other->row.tone == NOTE_WAITS && !other->callout &&
@@ -119,10 +119,10 @@ static void hide_repeated(struct summary_layout *layout, struct summary_step *st
 
 static void choose_steps(struct summary_layout *layout, const struct collision_summary *summary)
 {
-    const struct collision *collision = summary->collision;
+    const struct race_replay *collision = summary->collision;
     int last_wrong = layout->count = (int)collision->row_count;
     for (int i = 0; i < layout->count; i++) {
-        const struct collision_row *row = &collision->rows[i];
+        const struct race_replay_row *row = &collision->rows[i];
         struct summary_step *step = &layout->steps[i];
         *step = (struct summary_step){.row = *row, .bars_after = {row->bars[0], row->bars[1]}};
         if (row->step.type == STEP_UNLOCK && i + 1 < layout->count)
@@ -131,7 +131,7 @@ static void choose_steps(struct summary_layout *layout, const struct collision_s
     }
     layout->all_found = true;
     for (int i = 0; i < summary->callout_count; i++) {
-        const int index = collision_part_row(collision, summary->callouts[i].part);
+        const int index = race_replay_part_row(collision, summary->callouts[i].part);
         layout->all_found = layout->all_found && index >= 0 && !layout->steps[index].callout;
         if (index >= 0)
             layout->steps[index].callout = &summary->callouts[i];
@@ -151,12 +151,12 @@ static void choose_steps(struct summary_layout *layout, const struct collision_s
 
 /* --- Layout ----------------------------------------------------------------------------------- */
 
-static bool is_red(const struct collision_row *row)
+static bool is_red(const struct race_replay_row *row)
 {
     return row->wrong || row->tone == NOTE_FAILURE;
 }
 
-static const char *step_note(const struct summary_layout *layout, const struct collision_row *row)
+static const char *step_note(const struct summary_layout *layout, const struct race_replay_row *row)
 {
     /* The arrow has the value of a read, and a callout says what is wrong with it. */
     if (row->arrow == ARROW_READ) {
@@ -170,7 +170,7 @@ static const char *step_note(const struct summary_layout *layout, const struct c
 
 static const char *step_text(const struct summary_layout *layout, const struct summary_step *step)
 {
-    struct collision_row row = step->row;
+    struct race_replay_row row = step->row;
     char *space;
     for (; !step->callout && row.step.option_count && (space = strrchr(row.code, ' '));
          row.step.option_count--)
@@ -204,8 +204,8 @@ static int place_steps(struct summary_layout *layout)
     for (struct summary_step *step = layout->steps; step < layout->steps + layout->count; step++) {
         if (step->rank == RANK_HIDDEN)
             continue;
-        const bool spans = layout->stacked || step->row.side == COLLISION_BETWEEN;
-        const int side = step->row.side == COLLISION_B;
+        const bool spans = layout->stacked || step->row.side == RACE_REPLAY_BETWEEN;
+        const int side = step->row.side == RACE_REPLAY_B;
         step->top = ui_max(next, spans ? ui_max(free_from[0], free_from[1]) : free_from[side]);
         next = step->top + step->text_rows;
         free_from[side] = next;
@@ -219,7 +219,7 @@ static int place_steps(struct summary_layout *layout)
 
 static void assign_columns(struct summary_layout *layout, const struct canvas *canvas, int columns)
 {
-    const struct collision *collision = layout->collision;
+    const struct race_replay *collision = layout->collision;
     int middle = ui_width(collision->shared_title) + 2;
     for (int i = 0; i < layout->count; i++)
         if (layout->steps[i].rank != RANK_HIDDEN)
@@ -229,7 +229,7 @@ static void assign_columns(struct summary_layout *layout, const struct canvas *c
     layout->indent = layout->stacked ? STACKED_INDENT : canvas->large ? 5 : 3;
     layout->middle_columns = canvas->large ? ui_max(middle, 22) : middle;
     layout->box_columns = (columns - layout->middle_columns) / 2;
-    if (collision->sides[COLLISION_B].title[0])
+    if (collision->sides[RACE_REPLAY_B].title[0])
         layout->middle_columns = columns - 2 * layout->box_columns;
     else
         layout->box_columns = ui_min(columns - layout->middle_columns, 56);
@@ -287,17 +287,17 @@ struct callout_layout collision_summary_rows(struct stage *stage, const struct c
 
 static const char *const summary_bars[] = {"", "", UI_FLOW("┃"), UI_WARN("┊")};
 
-static int box_column(const struct summary_layout *layout, enum collision_side side)
+static int box_column(const struct summary_layout *layout, enum race_replay_side side)
 {
-    return side == COLLISION_B && !layout->stacked ? layout->box_columns + layout->middle_columns
-                                                   : 0;
+    return side == RACE_REPLAY_B && !layout->stacked ? layout->box_columns + layout->middle_columns
+                                                     : 0;
 }
 
 static void draw_boxes(const struct summary_layout *layout, struct canvas *canvas)
 {
-    const struct collision *collision = layout->collision;
+    const struct race_replay *collision = layout->collision;
     const enum language language = layout->stage->model->language;
-    const bool is_pair = collision->sides[COLLISION_B].title[0] != 0;
+    const bool is_pair = collision->sides[RACE_REPLAY_B].title[0] != 0;
     /* The processes are part of the cause only if they differ. */
     const bool names_processes =
         is_pair && strcmp(collision->sides[0].process, collision->sides[1].process) != 0;
@@ -309,7 +309,7 @@ static void draw_boxes(const struct summary_layout *layout, struct canvas *canva
                                                        : tr(language, "request %c", "요청 %c"),
                                                    'A' + side);
         ui_frame(canvas,
-                 (struct rect){0, box_column(layout, (enum collision_side)side), layout->rows,
+                 (struct rect){0, box_column(layout, (enum race_replay_side)side), layout->rows,
                                layout->box_columns},
                  0,
                  &(struct ui_frame){title, names_processes ? collision->sides[side].process : NULL,
@@ -323,7 +323,7 @@ static void draw_boxes(const struct summary_layout *layout, struct canvas *canva
 
 /* A request's bar runs from its first step to its last one. */
 static void draw_side_bar(const struct summary_layout *layout, struct canvas *canvas,
-                          enum collision_side side)
+                          enum race_replay_side side)
 {
     const int column = box_column(layout, side) + layout->indent - 2;
     const struct summary_step *last = NULL, *previous = NULL;
@@ -357,21 +357,22 @@ static void draw_callout(const struct summary_layout *layout, struct canvas *can
 static void draw_step(const struct summary_layout *layout, struct canvas *canvas,
                       const struct summary_step *step)
 {
-    const struct collision_row *row = &step->row;
+    const struct race_replay_row *row = &step->row;
     const int column = box_column(layout, row->side) + layout->indent;
     ui_paragraph(canvas, (struct rect){step->top, column, step->text_rows, layout->text_columns}, 0,
                  STYLE_TEXT, step->text);
-    if (layout->stacked && row->side != COLLISION_BETWEEN) {
+    if (layout->stacked && row->side != RACE_REPLAY_BETWEEN) {
         ui_printf(canvas, step->top, 0, 0, STYLE_STRONG, "%c", 'A' + row->side);
         ui_text(canvas, step->top, 2, 0, STYLE_TEXT, summary_bars[row->bars[row->side]]);
     }
     if (layout->stacked)
         return;
-    if (row->side == COLLISION_BETWEEN && layout->collision->sides[COLLISION_B].title[0]) {
+    if (row->side == RACE_REPLAY_BETWEEN && layout->collision->sides[RACE_REPLAY_B].title[0]) {
         /* The rule leads into the other box, because the event concerns both requests. */
         const int from =
             step->text_rows > 1 ? layout->box_columns : column + ui_width(step->text) + 1;
-        ui_repeat(canvas, step->top, from, box_column(layout, COLLISION_B) - from, STYLE_LINE, "─");
+        ui_repeat(canvas, step->top, from, box_column(layout, RACE_REPLAY_B) - from, STYLE_LINE,
+                  "─");
     }
     if (row->arrow != ARROW_ABSENT)
         collision_arrow_draw(
@@ -389,11 +390,11 @@ static void draw_other_updates(const struct summary_layout *layout, struct canva
          step++) {
         if (step->rank == RANK_HIDDEN)
             continue;
-        const struct collision_row *row = &step->row;
+        const struct race_replay_row *row = &step->row;
         if (arrow && row->arrow == ARROW_READ && !row->wrong &&
             strcmp(row->shared, arrow->row.shared) != 0 &&
             (previous->top < step->top - 1 ||
-             (previous != arrow && previous->row.side != COLLISION_BETWEEN)))
+             (previous != arrow && previous->row.side != RACE_REPLAY_BETWEEN)))
             ui_center(canvas, step->top - 1, layout->box_columns, layout->middle_columns,
                       STYLE_MUTED, label);
         arrow = row->arrow != ARROW_ABSENT ? step : arrow;
@@ -415,8 +416,8 @@ void collision_summary_draw(struct stage *stage, struct canvas *canvas, struct r
                    stage_print(stage, "→ %s", layout->collision->shared_title));
     } else {
         draw_boxes(layout, &part);
-        draw_side_bar(layout, &part, COLLISION_A);
-        draw_side_bar(layout, &part, COLLISION_B);
+        draw_side_bar(layout, &part, RACE_REPLAY_A);
+        draw_side_bar(layout, &part, RACE_REPLAY_B);
         if (layout->collision->kind == ANOMALY_LOST_UPDATE)
             draw_other_updates(layout, &part);
     }

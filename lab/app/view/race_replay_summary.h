@@ -7,8 +7,8 @@
 #include "lab/session/race_replay/race_replay.h"
 
 struct collision_summary {
-    const struct collision *collision;
-    const struct picture_callout *callouts; /* Their parts are names of collision_part_row(). */
+    const struct race_replay *collision;
+    const struct picture_callout *callouts; /* Their parts are names of race_replay_part_row(). */
     int callout_count;
 };
 

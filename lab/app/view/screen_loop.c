@@ -150,7 +150,7 @@ static void on_draw(void *user)
     if (model->clear)
         screen_redraw();
     model->redraw = model->clear = false;
-    host_mouse(for_chat_is_shown(model));
+    host_mouse(share_text_is_shown(model));
     screen_show(&screen->canvas);
     host_screen(model->screen->shows & SHOWS_PHONE ? PHONE_COLUMNS : COLUMNS_NEEDED,
                 model->language);

@@ -91,7 +91,7 @@ void address_read(const char *word, struct address *address)
 
 char *address_place(const struct address *address, enum shelf *shelf)
 {
-    return address->name[0] ? places_look_up(address->name, shelf) : NULL;
+    return address->name[0] ? content_paths_look_up(address->name, shelf) : NULL;
 }
 
 bool address_extract(struct text *to, const char *pasted, size_t bytes)

@@ -39,12 +39,12 @@ static bool home_in(const char *data, enum shelf shelf, char path[PLACE_BYTES])
     return is_folder(folder) && file_real_path(folder, path);
 }
 
-bool places_home(enum shelf shelf, char path[PLACE_BYTES])
+bool content_paths_home(enum shelf shelf, char path[PLACE_BYTES])
 {
     char program[PLACE_BYTES], data[PLACE_BYTES + 16];
     const char *told = getenv("OUTAGE_DATA");
     if (shelf == SHELF_EXPERIMENTS) /* The built-in ones belong to the lessons that use them. */
-        return places_home(SHELF_LESSONS, data) && home_in(data, shelf, path);
+        return content_paths_home(SHELF_LESSONS, data) && home_in(data, shelf, path);
     if (told && home_in(told, shelf, path))
         return true;
     program_path(program, sizeof program);
@@ -60,7 +60,7 @@ bool places_home(enum shelf shelf, char path[PLACE_BYTES])
     return home_in(BUILT_IN_ROOT, shelf, path);
 }
 
-bool places_user_data(char path[PLACE_BYTES])
+bool content_paths_user_data(char path[PLACE_BYTES])
 {
     const char *data = getenv("XDG_DATA_HOME"), *home = getenv("HOME");
     if (data && data[0] == '/') /* the specification: a relative one is ignored */
@@ -93,12 +93,12 @@ static void folders_of(enum shelf shelf, struct folders *folders)
 {
     char data[PLACE_BYTES], path[PLACE_BYTES + 16];
     folders->count = 1;
-    if (!places_home(shelf, folders->path[0]))
+    if (!content_paths_home(shelf, folders->path[0]))
         folders->path[0][0] = 0;
     memcpy(folders->real[0], folders->path[0], PLACE_BYTES);
     folder_add(folders, getenv(variables[shelf]));
     folder_add(folders, shelf_folders[shelf]);
-    if (places_user_data(data)) {
+    if (content_paths_user_data(data)) {
         snprintf(path, sizeof path, "%s/%s", data, shelf_folders[shelf]);
         folder_add(folders, path);
     }
@@ -106,7 +106,7 @@ static void folders_of(enum shelf shelf, struct folders *folders)
 
 /* --- what is in them -------------------------------------------------------------------------- */
 
-const char *places_new_name(const char *name)
+const char *content_paths_new_name(const char *name)
 {
     return strcmp(name, "retry-storm.lab") == 0 ? "overload.lab" : NULL;
 }
@@ -128,7 +128,7 @@ static int compare_numbers(const void *a, const void *b)
     return x < y ? -1 : x > y ? 1 : strcmp(first, second);
 }
 
-struct content *places_in(const char *folder, enum shelf shelf, uint32_t *count)
+struct content *content_paths_in(const char *folder, enum shelf shelf, uint32_t *count)
 {
     uint32_t found;
     char **names = folder_names(folder, &found);
@@ -147,7 +147,7 @@ struct content *places_in(const char *folder, enum shelf shelf, uint32_t *count)
     return places;
 }
 
-void places_free(struct content *places, uint32_t count)
+void content_paths_free(struct content *places, uint32_t count)
 {
     for (uint32_t i = 0; places && i < count; i++)
         free(places[i].path);
@@ -224,7 +224,7 @@ static void assign_numbers(struct content *places, uint32_t count)
     }
 }
 
-struct content *places_list(enum shelf shelf, uint32_t *count)
+struct content *content_paths_list(enum shelf shelf, uint32_t *count)
 {
     struct folders *folders = xmalloc(sizeof *folders);
     struct content *all = NULL;
@@ -232,7 +232,7 @@ struct content *places_list(enum shelf shelf, uint32_t *count)
     folders_of(shelf, folders);
     for (unsigned i = 0; i < folders->count; i++) {
         uint32_t found = 0;
-        struct content *some = places_in(folders->path[i], shelf, &found);
+        struct content *some = content_paths_in(folders->path[i], shelf, &found);
         struct content *more = realloc(all, (*count + found + 1) * sizeof *all);
         if (!more || !some)
             abort();
@@ -241,7 +241,7 @@ struct content *places_list(enum shelf shelf, uint32_t *count)
             if (((i > 0 || shelf == SHELF_BRIEFS) && !is_place(some[k].path, shelf)) ||
                 (i > 0 && is_copy(some[k].path, folders->path[0], shelf)) ||
                 (i == 0 && shelf == SHELF_WORLDS &&
-                 places_new_name(strrchr(some[k].path, '/') + 1))) {
+                 content_paths_new_name(strrchr(some[k].path, '/') + 1))) {
                 free(some[k].path);
                 continue;
             }

@@ -30,7 +30,7 @@ struct content {
     char *path;
     uint32_t number; /* The folder's number, unless one of the user's places has taken it. */
     bool own;        /* the user's, not the program's */
-    uint8_t topic;   /* index + 1 into the topics of places_order; 0: none */
+    uint8_t topic;   /* index + 1 into the topics of content_paths_order; 0: none */
 };
 
 #define MAX_TOPICS 32
@@ -44,7 +44,8 @@ struct topics {
 struct chapter {
     uint32_t number, count;
     char name[LANGUAGES][64];
-    uint32_t lessons[MAX_CHAPTER_LESSONS]; /* Indexes into the list that places_book was given. */
+    uint32_t
+        lessons[MAX_CHAPTER_LESSONS]; /* Indexes into the list that content_paths_book was given. */
 };
 
 struct book {
@@ -54,26 +55,26 @@ struct book {
 };
 
 /* All of a shelf: the program's own by number and name, then the user's.  The caller frees. */
-struct content *places_list(enum shelf shelf, uint32_t *count);
+struct content *content_paths_list(enum shelf shelf, uint32_t *count);
 /* Sorts such a list by the file `order` in the program's own folder. A line is `English | Korean:
  * id id ...`, or ids that join the topic above. Places that it does not name follow unchanged.
  * `topics` may be NULL; it receives the topics that have a place. Returns how many places the file
  * names. */
-uint32_t places_order(enum shelf shelf, struct content *places, uint32_t count,
-                      struct topics *topics);
+uint32_t content_paths_order(enum shelf shelf, struct content *places, uint32_t count,
+                             struct topics *topics);
 /* Reads the file `book` beside the lessons' `order`. Its lines are `title English | Korean` and
  * `NUMBER English | Korean: id id ...`. A chapter may be empty, and chapters may share a lesson. */
-void places_book(const struct content *lessons, uint32_t count, struct book *book);
+void content_paths_book(const struct content *lessons, uint32_t count, struct book *book);
 /* Returns the new name of a built-in file that was renamed, or NULL. The old file is not listed. */
-const char *places_new_name(const char *name);
+const char *content_paths_new_name(const char *name);
 /* Those of one folder. */
-struct content *places_in(const char *folder, enum shelf shelf, uint32_t *count);
-void places_free(struct content *places, uint32_t count);
+struct content *content_paths_in(const char *folder, enum shelf shelf, uint32_t *count);
+void content_paths_free(struct content *places, uint32_t count);
 
 /* The program's own folder of a shelf.  False: the program is there without its data. */
-bool places_home(enum shelf shelf, char path[PLACE_BYTES]);
+bool content_paths_home(enum shelf shelf, char path[PLACE_BYTES]);
 /* $XDG_DATA_HOME/outage, or ~/.local/share/outage; false when neither is known. */
-bool places_user_data(char path[PLACE_BYTES]);
+bool content_paths_user_data(char path[PLACE_BYTES]);
 
 /* The last name of a path, also of `.` */
 void place_name(const char *path, struct text *name);
@@ -88,16 +89,16 @@ void place_id(const char *path, struct text *id);
 /* The place of a shelf that a word names: 01-plug, plug, 1, or its id; one-redis or one-redis.lab.
  * An experiment is spof or spof.explore. The user's own first, except among experiments, which
  * links and lessons name.  The caller frees the path; NULL: none is called so. */
-char *places_named(enum shelf shelf, const char *word);
+char *content_paths_named(enum shelf shelf, const char *word);
 /* The same of all shelves: lessons, worlds, incidents, briefs and experiments, in this order. */
-char *places_look_up(const char *word, enum shelf *shelf);
-/* Appends a name for which places_look_up() returns this place, or its path if others hide it. With
- * `is_reserved`, its plain name means something else to the caller. */
-void places_append_unique_name(struct text *to, enum shelf shelf, const char *path,
-                               bool is_reserved);
+char *content_paths_look_up(const char *word, enum shelf *shelf);
+/* Appends a name for which content_paths_look_up() returns this place, or its path if others hide
+ * it. With `is_reserved`, its plain name means something else to the caller. */
+void content_paths_append_unique_name(struct text *to, enum shelf shelf, const char *path,
+                                      bool is_reserved);
 /* If the word names several places, appends a sentence that says which one it opens and how to open
  * another, and returns true. */
-bool places_collision(const char *word, enum language language, struct text *note);
+bool content_paths_collision(const char *word, enum language language, struct text *note);
 
 /* The word is a file, or the folder of a lesson or an incident: then it is no name. */
 bool place_is_path(const char *word);
@@ -107,9 +108,9 @@ void place_typed(const char *word, char path[PLACE_BYTES]);
 bool place_is_known(const char *word);
 /* The file of the world that a word means: the file or folder of that name, else a place.  The
  * caller frees; NULL with an error that names the nearest place. */
-char *places_world(const char *word, struct error *error);
+char *content_paths_world(const char *word, struct error *error);
 /* `rate-limit@0.8.0` is the file world-0.8.0.lab beside that lesson's world.lab. Returns that path,
  * which the caller frees, or NULL. */
-char *places_find_versioned_world(const char *word);
+char *content_paths_find_versioned_world(const char *word);
 
 #endif

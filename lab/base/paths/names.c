@@ -66,7 +66,7 @@ void place_id(const char *path, struct text *id)
     if (!file_real_path(plain[0] ? plain : ".", real))
         return;
     for (unsigned shelf = 0; shelf < SHELVES; shelf++)
-        if (places_home((enum shelf)shelf, home) && strcmp(home, real) == 0)
+        if (content_paths_home((enum shelf)shelf, home) && strcmp(home, real) == 0)
             return;
     course_add(id, real);
 }
@@ -122,14 +122,14 @@ static unsigned names(const char *word, enum shelf shelf, const struct content *
     short_name(place->path, name);
     if (strcmp(name, word) == 0 || strcmp(last_name(place->path), word) == 0)
         return place->own ? 2 : 1;
-    return !place->own && places_new_name(word) &&
-           strcmp(last_name(place->path), places_new_name(word)) == 0;
+    return !place->own && content_paths_new_name(word) &&
+           strcmp(last_name(place->path), content_paths_new_name(word)) == 0;
 }
 
-char *places_named(enum shelf shelf, const char *word)
+char *content_paths_named(enum shelf shelf, const char *word)
 {
     uint32_t count;
-    struct content *places = places_list(shelf, &count);
+    struct content *places = content_paths_list(shelf, &count);
     unsigned best = 0;
     char *path = NULL;
     for (uint32_t i = 0; i < count; i++) {
@@ -140,18 +140,18 @@ char *places_named(enum shelf shelf, const char *word)
         free(path);
         path = strdup(places[i].path);
     }
-    places_free(places, count);
+    content_paths_free(places, count);
     return path;
 }
 
-char *places_look_up(const char *word, enum shelf *shelf)
+char *content_paths_look_up(const char *word, enum shelf *shelf)
 {
     static const enum shelf order[] = {SHELF_LESSONS, SHELF_WORLDS, SHELF_ON_CALL, SHELF_BRIEFS,
                                        SHELF_EXPERIMENTS};
     char *found = NULL;
     for (unsigned i = 0; i < SHELVES && !found; i++) {
         *shelf = order[i];
-        found = places_named(order[i], word);
+        found = content_paths_named(order[i], word);
     }
     return found;
 }
@@ -159,14 +159,14 @@ char *places_look_up(const char *word, enum shelf *shelf)
 static bool name_opens_path(const char *name, const char *path)
 {
     enum shelf shelf;
-    char *found = places_look_up(name, &shelf);
+    char *found = content_paths_look_up(name, &shelf);
     bool opens = found && strcmp(found, path) == 0;
     free(found);
     return opens;
 }
 
-void places_append_unique_name(struct text *to, enum shelf shelf, const char *path,
-                               bool is_reserved)
+void content_paths_append_unique_name(struct text *to, enum shelf shelf, const char *path,
+                                      bool is_reserved)
 {
     char plain[NAME_LENGTH], qualified[NAME_LENGTH];
     if (shelf_has_files(shelf))
@@ -183,16 +183,17 @@ void places_append_unique_name(struct text *to, enum shelf shelf, const char *pa
         text_add(to, name_opens_path(qualified, path) ? qualified : path);
 }
 
-bool places_collision(const char *word, enum language language, struct text *note)
+bool content_paths_collision(const char *word, enum language language, struct text *note)
 {
     enum shelf chosen_shelf;
     /* A number is expected to name both a lesson and an incident. */
     bool is_number = !word[strspn(word, "0123456789")];
-    char *chosen = is_number || place_is_path(word) ? NULL : places_look_up(word, &chosen_shelf);
+    char *chosen =
+        is_number || place_is_path(word) ? NULL : content_paths_look_up(word, &chosen_shelf);
     bool collides = false;
     for (unsigned shelf = 0; chosen && shelf < SHELVES && !collides; shelf++) {
         uint32_t count;
-        struct content *places = places_list((enum shelf)shelf, &count);
+        struct content *places = content_paths_list((enum shelf)shelf, &count);
         for (uint32_t i = 0; i < count && !collides; i++) {
             if (shelf == SHELF_EXPERIMENTS && !places[i].own)
                 continue; /* Most are named after their lesson on purpose. */
@@ -207,7 +208,7 @@ bool places_collision(const char *word, enum language language, struct text *not
                        "지정하세요."),
                     word, chosen, places[i].path);
         }
-        places_free(places, count);
+        content_paths_free(places, count);
     }
     free(chosen);
     return collides;
@@ -220,7 +221,7 @@ static void nearest_name(const char *word, char near[NAME_LENGTH])
     near[0] = 0;
     for (unsigned shelf = 0; shelf < SHELVES; shelf++) {
         uint32_t count;
-        struct content *places = places_list((enum shelf)shelf, &count);
+        struct content *places = content_paths_list((enum shelf)shelf, &count);
         for (uint32_t i = 0; i < count; i++) {
             char name[NAME_LENGTH];
             const char *best = NULL;
@@ -231,7 +232,7 @@ static void nearest_name(const char *word, char near[NAME_LENGTH])
             if (best)
                 snprintf(near, NAME_LENGTH, "%s", best);
         }
-        places_free(places, count);
+        content_paths_free(places, count);
     }
 }
 
@@ -258,14 +259,15 @@ void place_typed(const char *word, char path[PLACE_BYTES])
     snprintf(path, PLACE_BYTES, "%s%s", home ? home : "", home ? word + 1 : word);
 }
 
-char *places_find_versioned_world(const char *word)
+char *content_paths_find_versioned_world(const char *word)
 {
     char lesson[PLACE_BYTES] = "", path[PLACE_BYTES] = "";
     const char *version = strrchr(word, '@');
     if (!version || version[1 + strspn(version + 1, "0123456789.")])
         return NULL;
     text_add_bytes(&TEXT(lesson), word, (size_t)(version - word));
-    char *world = place_is_path(lesson) ? strdup(lesson) : places_named(SHELF_LESSONS, lesson);
+    char *world =
+        place_is_path(lesson) ? strdup(lesson) : content_paths_named(SHELF_LESSONS, lesson);
     if (world && file_type_of(world) == FILE_TYPE_FOLDER)
         text_printf(&TEXT(path), "%s/world-%s.lab", world, version + 1);
     else if (world && strcmp(last_name(world), "world.lab") == 0)
@@ -278,10 +280,10 @@ char *places_find_versioned_world(const char *word)
 bool place_is_known(const char *word)
 {
     enum shelf shelf;
-    char *path =
-        file_type_of(word) != FILE_TYPE_MISSING ? strdup(word) : places_look_up(word, &shelf);
+    char *path = file_type_of(word) != FILE_TYPE_MISSING ? strdup(word)
+                                                         : content_paths_look_up(word, &shelf);
     if (!path)
-        path = places_find_versioned_world(word);
+        path = content_paths_find_versioned_world(word);
     free(path);
     return path != NULL;
 }
@@ -323,16 +325,16 @@ static char *not_there(const char *word, int reason, struct error *error)
     return NULL;
 }
 
-char *places_world(const char *word, struct error *error)
+char *content_paths_world(const char *word, struct error *error)
 {
     enum shelf shelf;
     bool folder = file_type_of(word) == FILE_TYPE_FOLDER;
     int reason = folder ? EISDIR : errno;
     if (place_is_path(word))
         return folder ? world_in(word) : strdup(word);
-    char *place = strchr(word, '/') ? NULL : places_look_up(word, &shelf);
+    char *place = strchr(word, '/') ? NULL : content_paths_look_up(word, &shelf);
     if (!place) {
-        char *versioned = places_find_versioned_world(word);
+        char *versioned = content_paths_find_versioned_world(word);
         return versioned ? versioned : not_there(word, reason, error);
     }
     char *path = shelf_has_files(shelf) ? strdup(place) : world_in(place);

@@ -94,14 +94,14 @@ static char *read_index(enum shelf shelf, const char *name)
 {
     char folder[PLACE_BYTES], path[PLACE_BYTES + sizeof "/order"];
     size_t bytes;
-    if (!places_home(shelf, folder))
+    if (!content_paths_home(shelf, folder))
         return NULL;
     snprintf(path, sizeof path, "%s/%s", folder, name);
     return input_file_read(path, order_bytes_most, &bytes);
 }
 
-uint32_t places_order(enum shelf shelf, struct content *places, uint32_t count,
-                      struct topics *topics)
+uint32_t content_paths_order(enum shelf shelf, struct content *places, uint32_t count,
+                             struct topics *topics)
 {
     char *order = read_index(shelf, "order"), *rest = order;
     struct topics unused;
@@ -157,7 +157,7 @@ static bool read_book_line(struct book *book, char *line, const struct content *
     return true;
 }
 
-void places_book(const struct content *lessons, uint32_t count, struct book *book)
+void content_paths_book(const struct content *lessons, uint32_t count, struct book *book)
 {
     char *text = read_index(SHELF_LESSONS, "book"), *rest = text;
     memset(book, 0, sizeof *book);

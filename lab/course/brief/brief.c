@@ -52,7 +52,7 @@ static char *find_by_first_word(const char *word)
 {
     uint32_t count, found = 0;
     size_t bytes = strlen(word);
-    struct content *places = places_list(SHELF_BRIEFS, &count);
+    struct content *places = content_paths_list(SHELF_BRIEFS, &count);
     const char *path = NULL;
     for (uint32_t i = 0; i < count; i++) {
         const char *name = strrchr(places[i].path, '/') + 1;
@@ -62,7 +62,7 @@ static char *find_by_first_word(const char *word)
         }
     }
     char *copy = found == 1 ? brief_copy(path) : NULL;
-    places_free(places, count);
+    content_paths_free(places, count);
     return copy;
 }
 
@@ -70,7 +70,7 @@ char *brief_find(const char *word)
 {
     if (brief_is_folder(word))
         return brief_copy(word);
-    char *path = places_named(SHELF_BRIEFS, word);
+    char *path = content_paths_named(SHELF_BRIEFS, word);
     return path ? path : find_by_first_word(word);
 }
 

@@ -209,7 +209,7 @@ static void front_check(struct checking *checking, const struct lesson_text *tex
                        lesson_front_keys[key], NULL, NULL);
     const char *list = front[FRONT_NEEDS].words ? front[FRONT_NEEDS].words : "";
     while (text_list_next(&list, word, sizeof word)) {
-        char *lesson = places_named(SHELF_LESSONS, word);
+        char *lesson = content_paths_named(SHELF_LESSONS, word);
         if (!lesson)
             check_fail(check, spot_text(text, front[FRONT_NEEDS].line, word), ERROR_LESSON_NEEDS,
                        word, NULL, NULL);

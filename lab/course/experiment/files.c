@@ -14,7 +14,7 @@ static bool is_built_in_path(const char *path)
 {
     char home[PLACE_BYTES], built_in[PLACE_BYTES], given[PLACE_BYTES], own[PLACE_BYTES];
     const char *slash = strrchr(path, '/');
-    if (!places_home(SHELF_EXPERIMENTS, home))
+    if (!content_paths_home(SHELF_EXPERIMENTS, home))
         return false;
     text_printf(&TEXT(built_in), "%s/%s", home, slash ? slash + 1 : path);
     return file_real_path(path, given) && file_real_path(built_in, own) && strcmp(given, own) == 0;
@@ -70,7 +70,7 @@ static struct experiment *open_named_by_lesson(const struct lesson *lesson, cons
                 lesson->world_path, name);
     if (file_type_of(path) == FILE_TYPE_REGULAR)
         return open_experiment_file(path, language, why);
-    char *listed = places_named(SHELF_EXPERIMENTS, name);
+    char *listed = content_paths_named(SHELF_EXPERIMENTS, name);
     struct experiment *experiment = listed ? experiment_open_listed(listed, language, why) : NULL;
     free(listed);
     return experiment;
@@ -226,10 +226,10 @@ struct experiment *experiment_open_by_name_or_path(const char *word, bool truste
     bool is_path = trusted && place_is_path(word);
     struct experiment *experiment = NULL;
     enum shelf shelf = SHELF_EXPERIMENTS;
-    char *place = is_path ? NULL : places_named(shelf, word);
+    char *place = is_path ? NULL : content_paths_named(shelf, word);
     *tour = NULL;
     if (!place && !is_path)
-        place = places_look_up(word, &shelf);
+        place = content_paths_look_up(word, &shelf);
     const char *path = is_path ? word : place;
     if (place && shelf == SHELF_EXPERIMENTS) {
         experiment = experiment_open_listed(place, language, why);

@@ -113,7 +113,7 @@ int seal_command(int argc, char **argv, enum language language)
     struct incident_files files;
     if (argc < 2 || argc > 3)
         return batch_usage(argc > 3 ? argv[3] : "", "seal", language);
-    char *place = place_is_path(argv[1]) ? NULL : places_named(SHELF_ON_CALL, argv[1]);
+    char *place = place_is_path(argv[1]) ? NULL : content_paths_named(SHELF_ON_CALL, argv[1]);
     const char *from = place ? place : argv[1];
     name_of(from, &name);
     text_add(&name, ".txt");

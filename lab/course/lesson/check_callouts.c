@@ -34,23 +34,23 @@ static bool case_exists(struct check *check, struct session *run,
     return false;
 }
 
-static void list_collision_parts(struct text *list, const struct collision *collision)
+static void list_collision_parts(struct text *list, const struct race_replay *collision)
 {
     for (uint32_t row = 0; row < collision->row_count; row++) {
         char name[NAME_BYTES] = "";
-        collision_part_name_append(&TEXT(name), collision, row);
+        race_replay_part_name_append(&TEXT(name), collision, row);
         if (name[0])
             text_printf(list, "%s%s", list->used ? " " : "", name);
     }
 }
 
 /* Returns the first of the callouts that this collision has no step for, or NULL. */
-static const struct lesson_callout *missing_step(const struct collision *collision,
+static const struct lesson_callout *missing_step(const struct race_replay *collision,
                                                  const struct lesson_callout *callouts,
                                                  uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++)
-        if (collision_part_row(collision, callouts[i].part) < 0)
+        if (race_replay_part_row(collision, callouts[i].part) < 0)
             return &callouts[i];
     return NULL;
 }
@@ -68,7 +68,7 @@ static bool all_apply_to(const struct lesson_callout *callouts, uint32_t count, 
 static void check_collision_parts(struct check *check, struct session *run,
                                   const struct lesson_callout *callouts, uint32_t count)
 {
-    struct collision *collision = xmalloc(sizeof *collision);
+    struct race_replay *collision = xmalloc(sizeof *collision);
     struct anomaly pairs[ANOMALY_PAIRS_MAX];
     const struct lesson_callout *reported = &callouts[count - 1];
     char parts[LIST_BYTES] = "";
@@ -76,8 +76,8 @@ static void check_collision_parts(struct check *check, struct session *run,
     for (uint32_t i = 0; !found && i < session_variants(run) * ANOMALY_KINDS; i++) {
         const struct variant *variant = session_variant(run, i / ANOMALY_KINDS);
         if (!all_apply_to(callouts, count, variant->name) ||
-            !collision_list(variant->world, 0, i % ANOMALY_KINDS, pairs) ||
-            !collision_read(run, i / ANOMALY_KINDS, &pairs[0], NULL, collision))
+            !race_replay_list(variant->world, 0, i % ANOMALY_KINDS, pairs) ||
+            !race_replay_read(run, i / ANOMALY_KINDS, &pairs[0], NULL, collision))
             continue;
         const struct lesson_callout *missing = missing_step(collision, callouts, count);
         found = !missing;
@@ -144,7 +144,7 @@ static void check_part_callouts(struct check *check, uint32_t part)
          count++) {
         if (!case_exists(check, run, &callouts[count]))
             return;
-        in_collision = in_collision || collision_is_part_name(callouts[count].part);
+        in_collision = in_collision || race_replay_is_part_name(callouts[count].part);
     }
     if (in_collision)
         check_collision_parts(check, run, callouts, count);

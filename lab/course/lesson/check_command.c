@@ -95,13 +95,13 @@ static uint32_t owned_check(struct tally *tally, bool own)
     uint32_t checked = 0;
     for (unsigned i = 0; i < SHELVES; i++) {
         uint32_t count;
-        struct content *places = places_list(order[i], &count);
+        struct content *places = content_paths_list(order[i], &count);
         for (uint32_t k = 0; k < count; k++)
             if (places[k].own == own) {
                 path_check(tally, places[k].path);
                 checked++;
             }
-        places_free(places, count);
+        content_paths_free(places, count);
     }
     return checked;
 }
@@ -112,9 +112,9 @@ static void word_check(struct tally *tally, const char *word)
     enum shelf shelf;
     bool path =
         strcmp(word, "-") == 0 || file_type_of(word) != FILE_TYPE_MISSING || strchr(word, '/');
-    char *place = path ? NULL : places_look_up(word, &shelf);
+    char *place = path ? NULL : content_paths_look_up(word, &shelf);
     if (!place && file_type_of(word) == FILE_TYPE_MISSING)
-        place = places_find_versioned_world(word);
+        place = content_paths_find_versioned_world(word);
     tally->missing +=
         !place && strcmp(word, "-") != 0 &&
         (file_type_of(word) == FILE_TYPE_MISSING || (access(word, R_OK) != 0 && errno == EACCES));

@@ -25,11 +25,11 @@ static bool lesson_there(const struct check *check, const char *id)
     text_printf(&TEXT(path), "%s/..", check->folder);
     for (unsigned all = 0; all < 2 && !there; all++) {
         uint32_t count;
-        struct content *list =
-            all ? places_list(SHELF_LESSONS, &count) : places_in(path, SHELF_LESSONS, &count);
+        struct content *list = all ? content_paths_list(SHELF_LESSONS, &count)
+                                   : content_paths_in(path, SHELF_LESSONS, &count);
         for (uint32_t i = 0; i < count && !there; i++)
             there = is_called(list[i].path, id);
-        places_free(list, count);
+        content_paths_free(list, count);
     }
     return there && !is_called(check->folder, id);
 }

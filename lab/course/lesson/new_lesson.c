@@ -70,7 +70,7 @@ static bool fail_system(const struct making *making, const char *path, int reaso
 static void skeleton_path(const struct making *making, const char *file, char path[PATH_BYTES])
 {
     char home[PATH_BYTES];
-    bool found = places_home(making->kind->shelf, home);
+    bool found = content_paths_home(making->kind->shelf, home);
     snprintf(path, PATH_BYTES, "%.*s/skeleton/%s", PATH_BYTES - 64,
              found ? home : shelf_folders[making->kind->shelf], file);
 }
@@ -177,7 +177,7 @@ static void look_through(const struct making *making, struct content *places, ui
             snprintf(there, PATH_BYTES, "%s", folder);
         *last = number > *last ? number : *last;
     }
-    places_free(places, count);
+    content_paths_free(places, count);
 }
 
 /* The next number; false when the name is taken.  In the user's own folder it is the next one of
@@ -187,15 +187,16 @@ static bool folder_choose(struct making *making, bool elsewhere)
     uint32_t count;
     long last = FIRST_NUMBER - 1;
     char there[PATH_BYTES] = "";
-    struct content *places = places_in(making->parent, making->kind->shelf, &count);
+    struct content *places = content_paths_in(making->parent, making->kind->shelf, &count);
     look_through(making, places, count, &last, there);
     if (!elsewhere) {
-        places = places_list(making->kind->shelf, &count);
+        places = content_paths_list(making->kind->shelf, &count);
         look_through(making, places, count, &last, there);
     }
     enum shelf shelf;
     bool is_file = shelf_has_files(making->kind->shelf);
-    char *other = !is_file || elsewhere || there[0] ? NULL : places_look_up(making->name, &shelf);
+    char *other =
+        !is_file || elsewhere || there[0] ? NULL : content_paths_look_up(making->name, &shelf);
     /* A lesson of this name would hide the file, but an experiment hides nothing. */
     if (other && shelf != SHELF_EXPERIMENTS)
         place_name(other, &TEXT(there));
@@ -303,7 +304,7 @@ int authoring_new(int argc, char **argv, enum language language)
     }
     report(&making);
     char note[2 * PATH_BYTES];
-    if (places_collision(making.name, language, &TEXT(note)))
+    if (content_paths_collision(making.name, language, &TEXT(note)))
         fprintf(stderr, "outage: %s\n", note);
     return batch_flush(STATUS_HELD, language);
 }

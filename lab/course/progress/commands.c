@@ -145,7 +145,7 @@ static struct lesson **lessons_read(uint32_t *count)
 {
     uint32_t listed = 0;
     char why[1024];
-    struct content *list = places_list(SHELF_LESSONS, &listed);
+    struct content *list = content_paths_list(SHELF_LESSONS, &listed);
     struct lesson **lessons = calloc(listed ? listed : 1, sizeof *lessons);
     *count = 0;
     for (uint32_t i = 0; lessons && i < listed; i++) {
@@ -153,7 +153,7 @@ static struct lesson **lessons_read(uint32_t *count)
         lessons[*count] = lesson_open(list[i].path, LANGUAGE_EN, &text);
         *count += lessons[*count] != NULL;
     }
-    places_free(list, listed);
+    content_paths_free(list, listed);
     return lessons;
 }
 

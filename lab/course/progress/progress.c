@@ -20,7 +20,7 @@ static struct progress *open_path(const char *path, uint64_t now_ms, bool make)
     progress->make = make;
     if (named)
         snprintf(progress->path, sizeof progress->path, "%s", named);
-    else if (places_user_data(data))
+    else if (content_paths_user_data(data))
         snprintf(progress->path, sizeof progress->path, "%.*s/progress.db", PLACE_BYTES - 16, data);
     else
         store_trouble(progress, TROUBLE_NO_HOME, NULL, NULL);

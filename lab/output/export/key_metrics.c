@@ -7,21 +7,21 @@
 
 #define CLIENTS_TOLD 4 /* clients whose metrics are offered, the first ones */
 
-struct telling {
+struct key_metrics {
     struct session *session;
     void (*offer)(void *user, const char *name);
     void *user;
 };
 
 /* A name of the script without its variant. */
-static void scripted_offer(const struct telling *telling, const char *name)
+static void scripted_offer(const struct key_metrics *telling, const char *name)
 {
     size_t before = strcspn(name, ":.");
     telling->offer(telling->user, name[before] == ':' ? name + before + 1 : name);
 }
 
 /* The metrics that `expect` and `goal` look at, wherever in a line they stand. */
-static void expected_offer(const struct telling *telling)
+static void expected_offer(const struct key_metrics *telling)
 {
     const char *script = session_script(telling->session);
     while (*script) {
@@ -41,7 +41,7 @@ static void expected_offer(const struct telling *telling)
     }
 }
 
-static void story_offer(const struct telling *telling)
+static void story_offer(const struct key_metrics *telling)
 {
     static const char *const writes[] = {"acked_lost", "availability", "latency_p99", NULL};
     static const char *const messages[] = {"missed", "availability", "latency_p99", NULL};
@@ -60,7 +60,7 @@ static void story_offer(const struct telling *telling)
 }
 
 /* The counters of the wrong data that the steps of the routes can cause. */
-static void routes_offer(const struct telling *telling)
+static void routes_offer(const struct key_metrics *telling)
 {
     static const char *const counters[STEP_TYPES] = {[STEP_UPDATE] = "lost_updates",
                                                      [STEP_INSERT] = "duplicated",
@@ -84,9 +84,10 @@ static void routes_offer(const struct telling *telling)
     }
 }
 
-void telling_offer(struct session *session, void (*offer)(void *user, const char *name), void *user)
+void key_metrics_offer(struct session *session, void (*offer)(void *user, const char *name),
+                       void *user)
 {
-    const struct telling telling = {session, offer, user};
+    const struct key_metrics telling = {session, offer, user};
     expected_offer(&telling);
     story_offer(&telling);
     for (uint32_t i = 0; i < session_watched(session); i++)

@@ -9,7 +9,7 @@
 
 /* Offers their names one after the other, some twice, and some that may be no metric of this
  * world.  The world is built. */
-void telling_offer(struct session *session, void (*offer)(void *user, const char *name),
-                   void *user);
+void key_metrics_offer(struct session *session, void (*offer)(void *user, const char *name),
+                       void *user);
 
 #endif

@@ -40,7 +40,7 @@ void rows_file_sample(struct rows_file *rows, struct session *session)
     if (rows->held)
         place_note(rows, session_now(session));
     if (!rows->watches && !rows->told_count)
-        telling_offer(session, told_add, rows);
+        key_metrics_offer(session, told_add, rows);
     FILE *to = rows->held ? rows->held : rows->to;
     for (uint32_t i = 0; i < rows->told_count; i++)
         document_csv_rows(to, session, rows->told[i]);

@@ -203,7 +203,7 @@ static bool users_find(struct text *path)
     }
     return is_in(getenv("OUTAGE_BRIEFS"), "/prices.lab", path) ||
            is_in("briefs", "/prices.lab", path) ||
-           (places_user_data(folder) && is_in(folder, "/briefs/prices.lab", path));
+           (content_paths_user_data(folder) && is_in(folder, "/briefs/prices.lab", path));
 }
 
 bool prices_load(struct prices *prices)
@@ -211,7 +211,7 @@ bool prices_load(struct prices *prices)
     char path[PLACE_BYTES], home[PLACE_BYTES], real[PLACE_BYTES];
     struct error error = {0};
     size_t bytes = 0;
-    bool has_home = places_home(SHELF_BRIEFS, home), is_users = users_find(&TEXT(path));
+    bool has_home = content_paths_home(SHELF_BRIEFS, home), is_users = users_find(&TEXT(path));
     if (!is_users)
         is_in(has_home ? home : "briefs", "/prices.lab", &TEXT(path));
     else if (has_home && realpath(path, real) && strncmp(real, home, strlen(home)) == 0)

@@ -28,23 +28,23 @@ static void key_add(struct text *text, const struct world *world, uint32_t key)
 static const char *fate(const struct session *session, uint32_t state)
 {
     static const char *const words[][2] = {
-        [GUEST_KEY_SAFE] = {"on disk", "디스크에 저장됨"},
-        [GUEST_KEY_AT_RISK] = {"not on disk yet; a power cut would lose it",
-                               "아직 디스크에 없음: 전원 차단 시 유실"},
-        [GUEST_KEY_OLD] = {"not on disk yet; a power cut would restore the old value",
-                           "아직 디스크에 없음: 전원 차단 시 이전 값으로 복원"},
-        [GUEST_KEY_GONE] = {"lost", "유실"},
-        [GUEST_KEY_WAS] = {"lost; the key has its old value", "유실: 이전 값으로 복원됨"},
-        [GUEST_KEY_BACK] = {"the deletion was lost, so the key is back",
-                            "삭제가 유실되어 키가 복원됨"},
-        [GUEST_KEY_UNDELETE] = {
+        [EXTERNAL_APP_KEY_SAFE] = {"on disk", "디스크에 저장됨"},
+        [EXTERNAL_APP_KEY_AT_RISK] = {"not on disk yet; a power cut would lose it",
+                                      "아직 디스크에 없음: 전원 차단 시 유실"},
+        [EXTERNAL_APP_KEY_OLD] = {"not on disk yet; a power cut would restore the old value",
+                                  "아직 디스크에 없음: 전원 차단 시 이전 값으로 복원"},
+        [EXTERNAL_APP_KEY_GONE] = {"lost", "유실"},
+        [EXTERNAL_APP_KEY_WAS] = {"lost; the key has its old value", "유실: 이전 값으로 복원됨"},
+        [EXTERNAL_APP_KEY_BACK] = {"the deletion was lost, so the key is back",
+                                   "삭제가 유실되어 키가 복원됨"},
+        [EXTERNAL_APP_KEY_UNDELETE] = {
             "the deletion is not on disk yet; a power cut would restore the key",
             "삭제가 아직 디스크에 없음: 전원 차단 시 키가 복원됨"}};
     return words[state][session->options.language == LANGUAGE_KO];
 }
 
 static void append_key(const struct session *session, struct text_table *table,
-                       const struct world *world, const struct guest_key *key)
+                       const struct world *world, const struct external_app_key *key)
 {
     clock_add(text_table_cell(table), key->acked_ns, 3);
     key_add(text_table_cell(table), world, key->key);
@@ -57,13 +57,13 @@ static void append_key(const struct session *session, struct text_table *table,
 
 void app_say(struct session *session, uint32_t variant)
 {
-    static struct guest_key keys[ROWS_MOST];
+    static struct external_app_key keys[ROWS_MOST];
     struct text text = {session->answer, sizeof session->answer, 0, false};
     const struct world *world = session->variants[variant].world;
-    uint32_t guest = guest_find(world);
-    struct guest_key_counts found = {0};
+    uint32_t guest = external_app_find(world);
+    struct external_app_key_counts found = {0};
     if (guest)
-        found = guest_keys(world, guest, keys, ROWS_MOST);
+        found = external_app_keys(world, guest, keys, ROWS_MOST);
     uint32_t deleted = found.back + found.undelete, all = found.all + deleted;
     enum language language = session->options.language;
     struct text_table table = text_table_begin(&text, language);
@@ -126,9 +126,9 @@ static int by_name_and_order(const void *a, const void *b)
 static uint32_t known_keys(const struct world *world, uint64_t fault_ns, bool deleted,
                            struct known_key *known)
 {
-    static struct guest_key writes[KEYS_MOST];
-    uint32_t guest = guest_find(world), kept = 0;
-    uint32_t count = guest ? guest_writes(world, guest, fault_ns, writes, KEYS_MOST) : 0;
+    static struct external_app_key writes[KEYS_MOST];
+    uint32_t guest = external_app_find(world), kept = 0;
+    uint32_t count = guest ? external_app_writes(world, guest, fault_ns, writes, KEYS_MOST) : 0;
     for (uint32_t i = 0; i < count; i++)
         known[i] = (struct known_key){name_sum(world, writes[i].key), writes[i].key, i, false};
     qsort(known, count, sizeof *known, by_name_and_order);
@@ -208,7 +208,7 @@ static uint64_t last_fault_ns(const struct session *session, struct text *text)
     char time[32];
     for (uint32_t i = 0; i < 2; i++) {
         const struct world *world = session->variants[i].world;
-        uint32_t guest = guest_find(world);
+        uint32_t guest = external_app_find(world);
         uint64_t fault_ns = guest ? ledger_fault_ns(world, guest) : 0;
         last_ns = fault_ns > last_ns ? fault_ns : last_ns;
     }

@@ -12,7 +12,8 @@ static const struct error_code not_a_route = {
     .message = {{"{0} is not a route; use: report collision [ROUTE]",
                  "{0}: 라우트가 아닙니다. 사용법: report collision [ROUTE]"}}};
 
-static void side_add(struct text *text, const struct collision_row *row, enum collision_side side)
+static void side_add(struct text *text, const struct race_replay_row *row,
+                     enum race_replay_side side)
 {
     static const char *const bars[] = {" ", "│", "┃", "┊"};
     text_add(text, bars[row->bars[side]]);
@@ -23,37 +24,38 @@ static void side_add(struct text *text, const struct collision_row *row, enum co
 
 static void rows_add(struct text_table *table, const void *user)
 {
-    const struct collision *collision = user;
+    const struct race_replay *collision = user;
     text_add(text_table_cell(table), "ms");
     for (unsigned side = 0; side < 2; side++) {
         struct text *title = text_table_cell(table);
         if (collision->sides[side].title[0] != 0)
             text_printf(title, "%s (%s)", collision->sides[side].title,
                         collision->sides[side].process);
-        if (side == COLLISION_A)
+        if (side == RACE_REPLAY_A)
             text_add(text_table_cell(table), collision->shared_title);
     }
     text_table_heading(table, "");
     for (uint32_t i = 0; i < collision->row_count; i++) {
-        const struct collision_row *row = &collision->rows[i];
+        const struct race_replay_row *row = &collision->rows[i];
         struct text *cell = text_table_cell(table);
         if (i == 0 || row->time_ns != row[-1].time_ns)
             text_add_fixed(cell, (int64_t)(row->time_ns / (100 * US_NS)), 1);
-        side_add(text_table_cell(table), row, COLLISION_A);
-        const char *arrow = (row->arrow == ARROW_WRITE) == (row->side == COLLISION_A) ? "→" : "←";
+        side_add(text_table_cell(table), row, RACE_REPLAY_A);
+        const char *arrow = (row->arrow == ARROW_WRITE) == (row->side == RACE_REPLAY_A) ? "→" : "←";
         cell = text_table_cell(table);
-        if (row->side == COLLISION_BETWEEN)
+        if (row->side == RACE_REPLAY_BETWEEN)
             text_add(cell, table->measuring ? "" : row->note); /* It must not widen the column. */
-        else if (row->arrow != ARROW_ABSENT && row->side == COLLISION_A)
+        else if (row->arrow != ARROW_ABSENT && row->side == RACE_REPLAY_A)
             text_printf(cell, "%s %s", arrow, row->shared);
         else if (row->arrow != ARROW_ABSENT)
             text_printf(cell, "  %s %s", row->shared, arrow);
-        side_add(text_table_cell(table), row, COLLISION_B);
+        side_add(text_table_cell(table), row, RACE_REPLAY_B);
         text_table_end_row(table);
     }
 }
 
-void collision_report(struct text *text, const struct collision *collision, enum language language)
+void collision_report(struct text *text, const struct race_replay *collision,
+                      enum language language)
 {
     text_printf(text, "%s\n", collision->headline);
     if (collision->row_count == 0) {
@@ -80,13 +82,13 @@ static bool variant_report(struct session *session, uint32_t variant, uint32_t r
     struct world *world = session->variants[variant].world;
     struct text text = TEXT(session->answer);
     struct anomaly pairs[ANOMALY_PAIRS_MAX];
-    struct collision *collision = malloc(sizeof *collision);
-    const enum anomaly_kind kind = collision_first_kind(world, route);
+    struct race_replay *collision = malloc(sizeof *collision);
+    const enum anomaly_kind kind = race_replay_first_kind(world, route);
     bool done = collision != NULL;
-    if (kind == ANOMALY_KINDS || collision_list(world, route, kind, pairs) == 0)
-        text_printf(&text, "%s\n%s\n", collision_none.in[session->options.language],
-                    collision_coverage.in[session->options.language]);
-    else if ((done = done && collision_read(session, variant, &pairs[0], NULL, collision)))
+    if (kind == ANOMALY_KINDS || race_replay_list(world, route, kind, pairs) == 0)
+        text_printf(&text, "%s\n%s\n", race_replay_none.in[session->options.language],
+                    race_replay_coverage.in[session->options.language]);
+    else if ((done = done && race_replay_read(session, variant, &pairs[0], NULL, collision)))
         collision_report(&text, collision, session->options.language);
     free(collision);
     if (done)

@@ -4,6 +4,7 @@
 
 #include "lab/session/race_replay/race_replay.h"
 
-void collision_report(struct text *text, const struct collision *collision, enum language language);
+void collision_report(struct text *text, const struct race_replay *collision,
+                      enum language language);
 
 #endif

@@ -87,9 +87,9 @@ bool designing_open(struct model *model, const char *folder)
     bool resumed = design->text && brief_allows(brief, design->text, model->language, &why);
     if (!resumed) {
         free(design->text);
-        design->text = recipe_fold(brief->world, "");
+        design->text = world_writer_fold(brief->world, "");
     } else {
-        design->before[design->before_count++] = recipe_fold(brief->world, "");
+        design->before[design->before_count++] = world_writer_fold(brief->world, "");
     }
     design_restart(model);
     if (!model->session) {
@@ -178,7 +178,7 @@ bool design_do(struct model *model, const struct plan *from)
         model_tell(model, "%s", plan.refusal[model->language]);
         return false;
     }
-    if (!change_to(model, recipe_fold(design_of(model)->text, plan.lines)))
+    if (!change_to(model, world_writer_fold(design_of(model)->text, plan.lines)))
         return false;
     for (size_t at = 0; plan_next(&plan, &at, line);)
         if (strlen(line) < LINE_BYTES)
@@ -218,7 +218,7 @@ void design_take_known(struct model *model)
         return;
     }
     free(design->known);
-    design->known = recipe_fold(file, "");
+    design->known = world_writer_fold(file, "");
     free(file);
     if (!change_to(model, xstrdup(design->known)))
         return;
@@ -282,7 +282,8 @@ static bool guards(struct model *model, const char *line)
     if (adds && !component_find(model_world(model), command_word(&command, 4)))
         plan_line(&plan, "machine %s ram=1GiB", command_word(&command, 4));
     plan_line(&plan, "%s", line);
-    design->changed = !plan.refusal && change_to(model, recipe_fold(design->text, plan.lines));
+    design->changed =
+        !plan.refusal && change_to(model, world_writer_fold(design->text, plan.lines));
     return !design->changed;
 }
 

@@ -40,8 +40,8 @@ static void briefs_read(struct model *model, struct text *why)
 {
     struct briefs *briefs = briefs_of(model);
     uint32_t count = 0;
-    struct content *places = places_list(SHELF_BRIEFS, &count);
-    places_order(SHELF_BRIEFS, places, count, NULL);
+    struct content *places = content_paths_list(SHELF_BRIEFS, &count);
+    content_paths_order(SHELF_BRIEFS, places, count, NULL);
     briefs->count = 0;
     for (uint32_t i = 0; i < count && briefs->count < BRIEFS_LISTED; i++) {
         char later[1]; /* The message has room for one error. */
@@ -52,7 +52,7 @@ static void briefs_read(struct model *model, struct text *why)
         listed_add(model, places[i].path, brief);
         brief_close(brief);
     }
-    places_free(places, count);
+    content_paths_free(places, count);
     briefs->cursor = briefs->cursor < briefs->count ? briefs->cursor : 0;
 }
 

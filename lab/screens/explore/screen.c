@@ -148,11 +148,11 @@ static void open_built_in_experiment(struct model *model, uint64_t index)
 {
     char name[PLACE_BYTES] = "";
     uint32_t count;
-    struct content *places = places_list(SHELF_EXPERIMENTS, &count);
-    places_order(SHELF_EXPERIMENTS, places, count, NULL);
+    struct content *places = content_paths_list(SHELF_EXPERIMENTS, &count);
+    content_paths_order(SHELF_EXPERIMENTS, places, count, NULL);
     if (index < count)
         place_word(places[index].path, &TEXT(name));
-    places_free(places, count);
+    content_paths_free(places, count);
     explore_open_from_request(model, &(struct explore_request){.name = name});
 }
 

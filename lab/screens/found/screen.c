@@ -102,7 +102,7 @@ static void translate_results(struct model *model)
 static void open_found_system(struct model *model, const char *name)
 {
     struct error error;
-    char *path = places_world(name, &error);
+    char *path = content_paths_world(name, &error);
     if (!path) {
         error_add(&TEXT_CLEARED(model->message), &error, model->language);
         return;

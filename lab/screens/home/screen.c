@@ -212,7 +212,7 @@ static bool open_typed(struct model *model)
     struct error error;
     struct text why = TEXT(model->message);
     place_typed(model->field.text, path);
-    char *world = strcmp(path, "-") == 0 ? strdup(path) : places_world(path, &error);
+    char *world = strcmp(path, "-") == 0 ? strdup(path) : content_paths_world(path, &error);
     bool opened = world && model_open_file(model, world);
     if (opened)
         model_start_system(model);

@@ -36,11 +36,11 @@ static void draw(struct stage *stage, struct canvas *canvas, struct rect area,
     struct collision_view *view = &inspector_of(stage->model)->collisions;
     (void)part;
     if (view->count == 0) {
-        draw_caption(canvas, &area, collision_none.in[stage->model->language],
-                     collision_coverage.in[stage->model->language]);
+        draw_caption(canvas, &area, race_replay_none.in[stage->model->language],
+                     race_replay_coverage.in[stage->model->language]);
         return;
     }
-    const struct collision *collision = collision_view_read(view, stage->model, NULL);
+    const struct race_replay *collision = collision_view_read(view, stage->model, NULL);
     area.columns = ui_min(area.columns, PAGE_TEXT_COLUMNS);
     live_take_rows(&area,
                    ui_paragraph(canvas, area, 0, STYLE_STRONG,

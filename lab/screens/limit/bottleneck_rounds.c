@@ -31,7 +31,7 @@ static void goals_write(FILE *out, const char *script)
 /* The parts as they are now, what was moved, and the goals of the file.  The caller frees it. */
 static char *script_write(struct model *model, const struct limit_changes *moved, size_t *bytes)
 {
-    char *script = NULL, *recipe = recipe_write(model->session, twins_focus(model), true);
+    char *script = NULL, *recipe = world_writer_write(model->session, twins_focus(model), true);
     FILE *out = or_abort(open_memstream(&script, bytes));
     fputs(recipe, out);
     for (uint32_t i = 0; i < moved->count; i++) {
@@ -99,7 +99,7 @@ static bool search_open(struct model *model, const struct limit_changes *moved, 
     }
     if (walk->search)
         limit_close(walk->search);
-    specimen_close(&walk->specimen);
+    preview_world_close(&walk->specimen);
     walk->search = search;
     walk->phase = WALK_RUNS;
     walk->seen = walk->bets.count = 0;
@@ -188,7 +188,7 @@ void walk_close(struct model *model)
     answer_keep(walk);
     if (walk->search)
         limit_close(walk->search);
-    specimen_close(&walk->specimen);
+    preview_world_close(&walk->specimen);
     walk->search = NULL;
     walk->round = walk->moved.count = 0;
 }
@@ -327,7 +327,7 @@ bool walk_moves(const struct model *model)
 {
     const struct walk *walk = walk_of(model);
     return is_on(model) &&
-           (is_searching(walk) || has_run_to_show(walk) || specimen_runs(&walk->specimen) ||
+           (is_searching(walk) || has_run_to_show(walk) || preview_world_runs(&walk->specimen) ||
             walk_shown_load(walk) != walk->specimen.load);
 }
 
@@ -378,9 +378,9 @@ void walk_time(struct model *model, uint64_t elapsed_ns)
         model->redraw = true;
     }
     update_progress(model, elapsed_ns);
-    specimen_open(&walk->specimen, walk->search, walk_shown_load(walk),
-                  walk->phase == WALK_NEXT_GUESS ? &walk->fix : NULL);
-    model->redraw |= specimen_time(&walk->specimen, elapsed_ns);
+    preview_world_open(&walk->specimen, walk->search, walk_shown_load(walk),
+                       walk->phase == WALK_NEXT_GUESS ? &walk->fix : NULL);
+    model->redraw |= preview_world_time(&walk->specimen, elapsed_ns);
 }
 
 /* The search begins while people still guess, but nothing of it is shown until they are done. */
@@ -390,8 +390,8 @@ bool walk_work(struct model *model)
     if (!is_on(model))
         return false;
     bool was_ready = walk->specimen.ready;
-    if (specimen_work(&walk->specimen)) {
-        model->redraw |= walk->specimen.ready != was_ready || !specimen_runs(&walk->specimen);
+    if (preview_world_work(&walk->specimen)) {
+        model->redraw |= walk->specimen.ready != was_ready || !preview_world_runs(&walk->specimen);
         return true;
     }
     if (!is_searching(walk))

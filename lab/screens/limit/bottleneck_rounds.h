@@ -20,12 +20,12 @@ enum walk_phase {
 struct walk {
     struct limit_search *search; /* NULL: the screen is not open */
     enum walk_phase phase;
-    struct bets bets, draft;        /* This round's guesses, and those that are being entered. */
-    uint32_t seen;                  /* The number of runs that have appeared. */
-    uint64_t since_ns;              /* Real time since the last of them. */
-    uint64_t elapsed_ns;            /* Real time for which this round's search has been shown. */
-    struct limit_progress progress; /* Of the current run, as of the last redraw. */
-    struct limit_changes fix;       /* What Enter tries next; valid if walk_wall is not NULL. */
+    struct limit_guesses bets, draft; /* This round's guesses, and those that are being entered. */
+    uint32_t seen;                    /* The number of runs that have appeared. */
+    uint64_t since_ns;                /* Real time since the last of them. */
+    uint64_t elapsed_ns;              /* Real time for which this round's search has been shown. */
+    struct limit_progress progress;   /* Of the current run, as of the last redraw. */
+    struct limit_changes fix;         /* What Enter tries next; valid if walk_wall is not NULL. */
     bool fix_lifts;         /* The fix goes further than the change that the search has measured. */
     uint64_t selected;      /* The load of the selected run; 0 selects the limit. */
     bool was_playing;       /* The state of the sandbox. */
@@ -37,7 +37,7 @@ struct walk {
         struct limit_brief brief;
         uint64_t world; /* a hash of what was searched */
     } last, before;     /* of the last search in this world, and of the last one before a change */
-    struct specimen specimen;
+    struct preview_world specimen;
 };
 
 static inline struct walk *walk_of(const struct model *model)

@@ -193,7 +193,7 @@ struct marker {
     enum style style;
 };
 
-static int markers_take(const struct plot *plot, struct marker markers[BETS_MOST + 1])
+static int markers_take(const struct plot *plot, struct marker markers[LIMIT_GUESSES_MOST + 1])
 {
     const struct walk *walk = plot->walk;
     enum language language = plot->stage->model->language;
@@ -202,7 +202,7 @@ static int markers_take(const struct plot *plot, struct marker markers[BETS_MOST
         markers[count++] = (struct marker){(uint64_t)walk->bets.at[i].number,
                                            walk->bets.count == 1 && !walk->bets.at[i].name[0]
                                                ? tr(language, "your guess", "내 예측")
-                                               : bets_name(&walk->bets, i),
+                                               : limit_guesses_name(&walk->bets, i),
                                            STYLE_YOU | STYLE_BOLD};
     markers[count++] = (struct marker){limit_result(walk->search)->raised.start,
                                        walk->round ? tr(language, "previous limit", "이전 한계")
@@ -257,7 +257,7 @@ const char *limit_chart_title(struct stage *stage, const struct walk *walk)
 void limit_chart(struct stage *stage, struct canvas *canvas, struct rect area,
                  const struct walk *walk)
 {
-    struct marker markers[BETS_MOST + 1];
+    struct marker markers[LIMIT_GUESSES_MOST + 1];
     int tops[LIMIT_TRIED_MAX];
     struct plot plot = {.stage = stage, .canvas = canvas, .walk = walk};
     plot.shows_resource = saturation_find_resource(walk, &plot.resource);

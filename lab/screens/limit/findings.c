@@ -103,7 +103,7 @@ const char *findings_changes(struct stage *stage, const struct limit_changes *ch
 struct guess_verdict findings_verdict(struct stage *stage, const struct walk *walk)
 {
     enum language language = stage->model->language;
-    const struct bets *bets = &walk->bets;
+    const struct limit_guesses *bets = &walk->bets;
     const char *names = NULL;
     uint64_t limit = walk_limit(walk);
     if (!limit || !bets->count)
@@ -123,9 +123,9 @@ struct guess_verdict findings_verdict(struct stage *stage, const struct walk *wa
             right};
     }
     for (uint32_t i = 0; i < bets->count; i++)
-        if (bets_is_nearest(bets, i, limit))
-            names = names ? stage_print(stage, "%s, %s", names, bets_name(bets, i))
-                          : bets_name(bets, i);
+        if (limit_guesses_is_nearest(bets, i, limit))
+            names = names ? stage_print(stage, "%s, %s", names, limit_guesses_name(bets, i))
+                          : limit_guesses_name(bets, i);
     return (struct guess_verdict){
         .sentence =
             stage_print(stage, tr(language, "Closest guess: %s", "가장 가까운 예측: %s"), names)};

@@ -11,7 +11,7 @@
 #define NAME_COLUMNS 8
 #define BET_LARGEST  INT64_C(1000000000000)
 
-bool bets_number(const char *words, int64_t *number)
+bool limit_guesses_number(const char *words, int64_t *number)
 {
     char bare[FIELD_BYTES];
     size_t bytes = (size_t)snprintf(bare, sizeof bare, "%s", words);
@@ -35,9 +35,9 @@ static void name_set(struct bet *bet, const char *name, size_t bytes)
 static bool bet_read(struct bet *bet, const char *words)
 {
     size_t name = strcspn(words, " ");
-    if (bets_number(words, &bet->number))
+    if (limit_guesses_number(words, &bet->number))
         return true;
-    if (strchr("0123456789-", words[0]) || !bets_number(words + name, &bet->number))
+    if (strchr("0123456789-", words[0]) || !limit_guesses_number(words + name, &bet->number))
         return false;
     name_set(bet, words, name);
     return true;
@@ -52,30 +52,30 @@ static size_t bet_length(const char *words)
     return length;
 }
 
-enum bets_read bets_add(struct bets *bets, const char *words)
+enum limit_guesses_read limit_guesses_add(struct limit_guesses *bets, const char *words)
 {
-    struct bets more = *bets;
+    struct limit_guesses more = *bets;
     for (words += strspn(words, " "); *words; words += strspn(words, ", ")) {
         char one[FIELD_BYTES];
         size_t bytes = bet_length(words);
         snprintf(one, sizeof one, "%.*s", (int)bytes, words);
-        if (more.count == BETS_MOST)
-            return BETS_TOO_MANY;
+        if (more.count == LIMIT_GUESSES_MOST)
+            return LIMIT_GUESSES_TOO_MANY;
         if (!bet_read(&more.at[more.count++], one))
-            return BETS_NO_NUMBER;
+            return LIMIT_GUESSES_NO_NUMBER;
         words += bytes;
     }
     *bets = more;
-    return BETS_READ;
+    return LIMIT_GUESSES_READ;
 }
 
-bool bets_put(struct bets *bets, const char *writer, int64_t number)
+bool limit_guesses_put(struct limit_guesses *bets, const char *writer, int64_t number)
 {
     struct bet *bet = bets->at;
     while (bet < bets->at + bets->count &&
            chat_names_alike(bet->writer[0] ? bet->writer : bet->name, writer) != 2)
         bet++;
-    if (bet == bets->at + BETS_MOST)
+    if (bet == bets->at + LIMIT_GUESSES_MOST)
         return false;
     bets->count += bet == bets->at + bets->count;
     bet->number = number;
@@ -87,9 +87,9 @@ bool bets_put(struct bets *bets, const char *writer, int64_t number)
     return true;
 }
 
-const char *bets_name(const struct bets *bets, uint32_t who)
+const char *limit_guesses_name(const struct limit_guesses *bets, uint32_t who)
 {
-    static const char *const letters[BETS_MOST] = {"A", "B", "C", "D", "E"};
+    static const char *const letters[LIMIT_GUESSES_MOST] = {"A", "B", "C", "D", "E"};
     return bets->at[who].name[0] ? bets->at[who].name : letters[who];
 }
 
@@ -99,7 +99,7 @@ static double times_off(const struct bet *bet, uint64_t limit)
     return guess > found ? guess / found : found / guess;
 }
 
-bool bets_is_nearest(const struct bets *bets, uint32_t who, uint64_t limit)
+bool limit_guesses_is_nearest(const struct limit_guesses *bets, uint32_t who, uint64_t limit)
 {
     for (uint32_t i = 0; limit && i < bets->count; i++)
         if (times_off(&bets->at[i], limit) < times_off(&bets->at[who], limit))

@@ -19,7 +19,7 @@ static bool hides_nothing(void *user, const char *metric)
     return false;
 }
 
-static void look_now(struct specimen *specimen)
+static void look_now(struct preview_world *specimen)
 {
     look_take(&specimen->look, session_variant(specimen->session, 0)->world, hides_nothing, NULL);
     specimen->ready = true;
@@ -27,10 +27,11 @@ static void look_now(struct specimen *specimen)
 
 static void on_sample(void *user, struct session *session)
 {
-    tracks_sample(&((struct specimen *)user)->look.tracks, session_variant(session, 0)->world);
+    metric_history_sample(&((struct preview_world *)user)->look.tracks,
+                          session_variant(session, 0)->world);
 }
 
-static struct session *session_at(struct specimen *specimen, const struct limit_search *search,
+static struct session *session_at(struct preview_world *specimen, const struct limit_search *search,
                                   const struct limit_changes *fix)
 {
     const struct session_options options = {.sample_ns = LOOK_SAMPLE_NS,
@@ -71,12 +72,12 @@ static uint64_t connecting_ns(struct session *session, const char *client)
     return seconds * SECOND_NS;
 }
 
-void specimen_open(struct specimen *specimen, const struct limit_search *search, uint64_t load,
-                   const struct limit_changes *fix)
+void preview_world_open(struct preview_world *specimen, const struct limit_search *search,
+                        uint64_t load, const struct limit_changes *fix)
 {
     if (load == specimen->load)
         return;
-    specimen_close(specimen);
+    preview_world_close(specimen);
     specimen->load = load;
     specimen->session = load ? session_at(specimen, search, fix) : NULL;
     if (!specimen->session)
@@ -86,21 +87,21 @@ void specimen_open(struct specimen *specimen, const struct limit_search *search,
     specimen->end_ns = specimen->goal_ns + RUNS_NS;
 }
 
-void specimen_close(struct specimen *specimen)
+void preview_world_close(struct preview_world *specimen)
 {
     session_close(specimen->session);
     look_release(&specimen->look);
     memset(specimen, 0, sizeof *specimen);
 }
 
-bool specimen_runs(const struct specimen *specimen)
+bool preview_world_runs(const struct preview_world *specimen)
 {
     return specimen->session && session_now(specimen->session) < specimen->end_ns;
 }
 
-bool specimen_time(struct specimen *specimen, uint64_t elapsed_ns)
+bool preview_world_time(struct preview_world *specimen, uint64_t elapsed_ns)
 {
-    if (!specimen_runs(specimen))
+    if (!preview_world_runs(specimen))
         return false;
     uint64_t now_ns = session_now(specimen->session), next_ns = now_ns + elapsed_ns;
     if (next_ns > specimen->goal_ns)
@@ -114,15 +115,15 @@ bool specimen_time(struct specimen *specimen, uint64_t elapsed_ns)
     return true;
 }
 
-bool specimen_work(struct specimen *specimen)
+bool preview_world_work(struct preview_world *specimen)
 {
-    if (!specimen_runs(specimen) || session_now(specimen->session) >= specimen->goal_ns)
+    if (!preview_world_runs(specimen) || session_now(specimen->session) >= specimen->goal_ns)
         return false;
     session_advance(specimen->session, specimen->goal_ns, TASK_EVENTS);
     if (session_state(specimen->session) == SESSION_FAILED) /* it is full */
         specimen->end_ns = 0;
     bool warm = session_now(specimen->session) >= specimen->goal_ns;
-    if (!specimen_runs(specimen) || (warm && !specimen->ready))
+    if (!preview_world_runs(specimen) || (warm && !specimen->ready))
         look_now(specimen);
     return true;
 }

@@ -5,7 +5,7 @@
 #include "lab/search/limit/limit.h"
 #include "lab/session/snapshot/look.h"
 
-struct specimen {
+struct preview_world {
     struct session *session; /* NULL: none runs */
     uint64_t load;
     uint64_t goal_ns, end_ns; /* it hurries until all are connected; then it follows the wall */
@@ -16,12 +16,12 @@ struct specimen {
 };
 
 /* Nothing changes if it already has this load, and a load of 0 closes it.  `fix` may be NULL. */
-void specimen_open(struct specimen *specimen, const struct limit_search *search, uint64_t load,
-                   const struct limit_changes *fix);
-void specimen_close(struct specimen *specimen);
-bool specimen_runs(const struct specimen *specimen);
-bool specimen_time(struct specimen *specimen,
-                   uint64_t elapsed_ns);       /* true: the picture is another one */
-bool specimen_work(struct specimen *specimen); /* one slice; false: nothing was due */
+void preview_world_open(struct preview_world *specimen, const struct limit_search *search,
+                        uint64_t load, const struct limit_changes *fix);
+void preview_world_close(struct preview_world *specimen);
+bool preview_world_runs(const struct preview_world *specimen);
+bool preview_world_time(struct preview_world *specimen,
+                        uint64_t elapsed_ns);            /* true: the picture is another one */
+bool preview_world_work(struct preview_world *specimen); /* one slice; false: nothing was due */
 
 #endif

@@ -55,7 +55,7 @@ static void set_phase(struct model *model, enum walk_phase phase)
 {
     struct walk *walk = walk_of(model);
     walk->phase = phase;
-    specimen_close(&walk->specimen);
+    preview_world_close(&walk->specimen);
     model->asking = phase == WALK_GUESS || phase == WALK_NEXT_GUESS ? FIELD_LOAD : FIELD_NONE;
     field_clear(&model->field);
     walk->draft = walk->bets; /* The names stay from round to round. */
@@ -114,21 +114,21 @@ static void tell_too_many(struct model *model)
     model_tell(model,
                tr(model->language, "Up to %d people can guess.",
                   "예측은 최대 %d명까지 입력할 수 있습니다."),
-               BETS_MOST);
+               LIMIT_GUESSES_MOST);
 }
 
-static bool guesses_add(struct model *model, struct bets *bets, const char *words)
+static bool guesses_add(struct model *model, struct limit_guesses *bets, const char *words)
 {
-    enum bets_read read = bets_add(bets, words);
-    if (read == BETS_TOO_MANY)
+    enum limit_guesses_read read = limit_guesses_add(bets, words);
+    if (read == LIMIT_GUESSES_TOO_MANY)
         tell_too_many(model);
-    else if (read == BETS_NO_NUMBER)
+    else if (read == LIMIT_GUESSES_NO_NUMBER)
         model_tell(
             model, "%s",
             tr(model->language,
                "Enter a number above 0, such as 4000 or 40k. With names: Ann 4k, Bo 9k",
                "0보다 큰 숫자를 입력하세요(예: 4000, 4만). 이름과 함께: 민수 4천, 현우 6만"));
-    return read == BETS_READ;
+    return read == LIMIT_GUESSES_READ;
 }
 
 static void next_person(struct model *model)
@@ -160,7 +160,7 @@ static bool reads_load(void *user, const char *words)
 {
     int64_t number;
     (void)user;
-    return bets_number(words, &number);
+    return limit_guesses_number(words, &number);
 }
 
 static bool name_first(const struct model *model, struct chat_line *line, struct text *why)
@@ -173,8 +173,8 @@ static bool name_first(const struct model *model, struct chat_line *line, struct
 static bool understands(const struct model *model, struct chat_said *said)
 {
     int64_t number;
-    bool read =
-        chat_answer(said->text, reads_load, NULL, said->value) && bets_number(said->value, &number);
+    bool read = chat_answer(said->text, reads_load, NULL, said->value) &&
+                limit_guesses_number(said->value, &number);
     if (read)
         word_amount(&TEXT(said->shown), model->language, number, "");
     else
@@ -186,8 +186,8 @@ static void take_chat(struct model *model, const struct chat_said *said, uint32_
 {
     int64_t number;
     for (uint32_t i = 0; i < count; i++)
-        if (bets_number(said[i].value, &number) &&
-            !bets_put(&walk_of(model)->draft, said[i].name, number))
+        if (limit_guesses_number(said[i].value, &number) &&
+            !limit_guesses_put(&walk_of(model)->draft, said[i].name, number))
             tell_too_many(model);
 }
 
@@ -199,7 +199,7 @@ const struct screen limit_guess_field = {.chat = &reader, .keys = guess_keys};
 /* `limit`, or `limit 4k, 60k` with the guesses. */
 static bool takes_line(struct model *model, const char *line)
 {
-    struct bets bets = {0};
+    struct limit_guesses bets = {0};
     const char *guesses = line_text_after(line, "limit");
     if (!guesses)
         return false;
@@ -280,7 +280,7 @@ static void select_run(struct model *model, int by)
         at++;
     walk->selected = runs[step_within(at, by, last)]->load;
     if (walk->selected != walk->specimen.load)
-        specimen_close(&walk->specimen);
+        preview_world_close(&walk->specimen);
 }
 
 static void replay(struct model *model)

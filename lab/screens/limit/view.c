@@ -69,7 +69,7 @@ static struct rect header(const struct view *view)
 static void guess_card(const struct view *view, struct rect area)
 {
     const struct model *model = view->stage->model;
-    const struct bets *draft = &view->walk->draft;
+    const struct limit_guesses *draft = &view->walk->draft;
     enum language language = view->language;
     bool large = view->canvas->large;
     struct rect inside = card(
@@ -82,11 +82,13 @@ static void guess_card(const struct view *view, struct rect area)
     struct rect field = live_take_rows(&inside, large ? 3 : 1);
     field.columns = large ? 48 : 40;
     ui_field(view->canvas, field,
-             &(struct ui_field){
-                 model->field.text, tr(language, "such as 500 or 4k", "예: 500, 4천"),
-                 findings_unit(view->walk, language),
-                 draft->count && draft->count < BETS_MOST ? bets_name(draft, draft->count) : NULL,
-                 .focused = model->asking == FIELD_LOAD, .padded = large});
+             &(struct ui_field){model->field.text,
+                                tr(language, "such as 500 or 4k", "예: 500, 4천"),
+                                findings_unit(view->walk, language),
+                                draft->count && draft->count < LIMIT_GUESSES_MOST
+                                    ? limit_guesses_name(draft, draft->count)
+                                    : NULL,
+                                .focused = model->asking == FIELD_LOAD, .padded = large});
     ui_button(view->canvas, field.row + field.rows / 2, field.column + field.columns + 3,
               &(struct ui_button){"Enter",
                                   model->field.used || draft->count
@@ -101,7 +103,7 @@ static void guess_card(const struct view *view, struct rect area)
                  "여러 명이라면 이름과 예측(예: 민수 400)을 입력하고 Tab을 누르세요.");
     for (uint32_t i = 0; i < draft->count; i++)
         guesses = stage_print(view->stage, "%s%s" UI_YOU("%s %s"), guesses, i ? "   " : "",
-                              bets_name(draft, i), GROUPED((uint64_t)draft->at[i].number));
+                              limit_guesses_name(draft, i), GROUPED((uint64_t)draft->at[i].number));
     take_text(view, &inside, STYLE_MUTED, guesses, guesses);
 }
 
@@ -150,12 +152,12 @@ static void system_caption(const struct view *view, struct rect *body)
 static void system_view(const struct view *view, struct rect body)
 {
     struct stage *stage = view->stage;
-    const struct specimen *specimen = &view->walk->specimen;
+    const struct preview_world *specimen = &view->walk->specimen;
     bool large = view->canvas->large;
     if (specimen->ready) {
         stage->looks[0] = &specimen->look;
         stage->before[0] = NULL;
-        stage->beat = specimen_runs(specimen) ? 1 + specimen->beat : 0;
+        stage->beat = preview_world_runs(specimen) ? 1 + specimen->beat : 0;
     }
     struct status_bar bar = status_bar_of(stage);
     struct rect status = live_take_last_rows(&body, status_bar_case_rows(view->canvas, 1));

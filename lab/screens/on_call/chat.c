@@ -122,7 +122,7 @@ static bool retro_understands(const struct model *model, struct chat_said *said)
         return shown_as(
             said, tr(model->language, "the incident has ended", "장애 대응이 끝났습니다"), false);
     const char *words = said->text, *rest = said->text;
-    if (link_line_next(&rest, &(struct link_line){0}))
+    if (result_line_next(&rest, &(struct result_line){0}))
         return shown_as(
             said,
             tr(model->language, "paste it after the questions", "질문이 끝난 뒤에 붙여 넣으세요"),

@@ -11,7 +11,7 @@ static void line_show(struct model *model)
     char line[LINE_FOR_CHAT_BYTES];
     struct text text = TEXT_CLEARED(line);
     night_line_add(on_call_of(model)->oncall, &text);
-    for_chat_line(
+    share_text_line(
         model,
         tr(model->language,
            "Send this result to your group. To compare, paste everyone else's results into the "
@@ -22,7 +22,7 @@ static void line_show(struct model *model)
 
 static void press_named(struct model *model)
 {
-    if (!for_chat_name_take(model, oncall_nights(on_call_of(model)->oncall)->own))
+    if (!share_text_name_take(model, oncall_nights(on_call_of(model)->oncall)->own))
         return;
     model->asking = FIELD_NONE;
     line_show(model);
@@ -41,7 +41,7 @@ static void press_line(struct model *model)
         line_show(model);
         return;
     }
-    for_chat_name_offer(model);
+    share_text_name_offer(model);
     model->asking = &naming_field;
 }
 

@@ -18,8 +18,8 @@
 void sandbox_read(struct sandbox *sandbox)
 {
     uint32_t count;
-    struct content *places = places_list(SHELF_WORLDS, &count);
-    places_order(SHELF_WORLDS, places, count, &sandbox->topics);
+    struct content *places = content_paths_list(SHELF_WORLDS, &count);
+    content_paths_order(SHELF_WORLDS, places, count, &sandbox->topics);
     sandbox->worlds[0] = (struct sandbox_world){.title = {"Start from scratch", "처음부터 만들기"}};
     sandbox->count = SANDBOX_FIRST_FILE;
     for (uint32_t i = 0; i < count && sandbox->count < SANDBOX_MAX; i++) {
@@ -29,7 +29,7 @@ void sandbox_read(struct sandbox *sandbox)
         text_add(&TEXT(world->path), places[i].path);
         world_read_titles(world->title, world->path);
     }
-    places_free(places, count);
+    content_paths_free(places, count);
 }
 
 void sandbox_shorten_list(struct model *model)

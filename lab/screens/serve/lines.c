@@ -47,7 +47,7 @@ static void on_text(void *user, int variant, const char *words)
     say(words);
 }
 
-static void on_guest(void *user, const struct guest_output *output)
+static void on_guest(void *user, const struct external_app_output *output)
 {
     const struct service *service = user;
     if (service->serve)

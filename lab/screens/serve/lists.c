@@ -10,7 +10,7 @@
 
 static const char *cleaned(struct served_view *view, const char *untrusted)
 {
-    char copy[GUEST_SAID_BYTES + 96] = "";
+    char copy[EXTERNAL_APP_SAID_BYTES + 96] = "";
     struct text text = TEXT(copy);
     text_add(&text, untrusted);
     language_clean(&text, 0);
@@ -22,14 +22,15 @@ static void commands_draw(struct served_view *view, struct canvas *canvas, struc
     struct stage *stage = &view->stage;
     int end = area.column + area.columns, time_columns = 0;
     const struct world *world = model_world(view->model);
-    struct guest_said said;
+    struct external_app_said said;
     uint32_t first = 0;
     /* The clock and the counters come from a snapshot, which the list must not be ahead of. */
-    while (guest_said(world, view->app->id, first, &said) &&
+    while (external_app_said(world, view->app->id, first, &said) &&
            said.asked_ns > view->model->look.now_ns && first < UI_TABLE_ROWS)
         first++;
     first = first < UI_TABLE_ROWS ? first : 0; /* A busy app would otherwise have an empty list. */
-    for (int i = 0; i < area.rows && guest_said(world, view->app->id, first + (uint32_t)i, &said);
+    for (int i = 0;
+         i < area.rows && external_app_said(world, view->app->id, first + (uint32_t)i, &said);
          i++) {
         const char *time = live_time(stage, said.asked_ns), *response = cleaned(view, said.answer);
         const char *command = cleaned(view, said.words);
@@ -56,37 +57,39 @@ static void commands_draw(struct served_view *view, struct canvas *canvas, struc
     }
 }
 
-static const char *key_state(struct served_view *view, const struct guest_key *key)
+static const char *key_state(struct served_view *view, const struct external_app_key *key)
 {
     static const char *const states[][LANGUAGES] = {
-        [GUEST_KEY_SAFE] = {UI_GOOD("✓ on disk"), UI_GOOD("✓ 저장됨")},
-        [GUEST_KEY_AT_RISK] = {UI_WARN("not yet"), UI_WARN("저장 전")},
-        [GUEST_KEY_OLD] = {UI_WARN("older value"), UI_WARN("이전 값만")},
-        [GUEST_KEY_GONE] = {UI_BAD("× lost"), UI_BAD("× 유실")},
-        [GUEST_KEY_WAS] = {UI_BAD("× reverted"), UI_BAD("× 이전 값")},
-        [GUEST_KEY_BACK] = {UI_BAD("× back"), UI_BAD("× 되살아남")},
-        [GUEST_KEY_UNDELETE] = {UI_WARN("not yet"), UI_WARN("저장 전")}};
+        [EXTERNAL_APP_KEY_SAFE] = {UI_GOOD("✓ on disk"), UI_GOOD("✓ 저장됨")},
+        [EXTERNAL_APP_KEY_AT_RISK] = {UI_WARN("not yet"), UI_WARN("저장 전")},
+        [EXTERNAL_APP_KEY_OLD] = {UI_WARN("older value"), UI_WARN("이전 값만")},
+        [EXTERNAL_APP_KEY_GONE] = {UI_BAD("× lost"), UI_BAD("× 유실")},
+        [EXTERNAL_APP_KEY_WAS] = {UI_BAD("× reverted"), UI_BAD("× 이전 값")},
+        [EXTERNAL_APP_KEY_BACK] = {UI_BAD("× back"), UI_BAD("× 되살아남")},
+        [EXTERNAL_APP_KEY_UNDELETE] = {UI_WARN("not yet"), UI_WARN("저장 전")}};
     if (!view->serving->guessed && view->phase != SERVING_BACK)
         return UI_HIDDEN;
     if (key->rewritten)
         return SAY(UI_BAD("× lost, rewritten"), UI_BAD("× 유실 후 다시 씀"));
-    if (view->wiped && (key->state == GUEST_KEY_AT_RISK || key->state == GUEST_KEY_UNDELETE))
+    if (view->wiped &&
+        (key->state == EXTERNAL_APP_KEY_AT_RISK || key->state == EXTERNAL_APP_KEY_UNDELETE))
         return SAY(UI_BAD("no"), UI_BAD("저장 안 됨"));
     return states[key->state][view->language];
 }
 
 /* The acknowledged value, followed by the one that has replaced it. */
-static const char *key_value(struct served_view *view, const struct guest_key *key)
+static const char *key_value(struct served_view *view, const struct external_app_key *key)
 {
     struct world *world = model_world(view->model);
     char written[80] = "", now[80] = "";
-    bool deleted = key->state == GUEST_KEY_BACK || key->state == GUEST_KEY_UNDELETE;
+    bool deleted = key->state == EXTERNAL_APP_KEY_BACK || key->state == EXTERNAL_APP_KEY_UNDELETE;
     if (view->serving->no_values)
         return "***";
     if (!deleted)
         store_write_value(&TEXT(written), world, key->write);
     const char *value = deleted ? SAY("deleted", "삭제") : cleaned(view, written);
-    if (key->rewritten || (key->state != GUEST_KEY_WAS && key->state != GUEST_KEY_BACK))
+    if (key->rewritten ||
+        (key->state != EXTERNAL_APP_KEY_WAS && key->state != EXTERNAL_APP_KEY_BACK))
         return value;
     store_key_value(&TEXT(now), world, key->store, key->key);
     return stage_print(&view->stage, "%s → %s", value, cleaned(view, now));
@@ -99,7 +102,7 @@ static void keys_draw(struct served_view *view, struct canvas *canvas, struct re
     int first = ui_max(0, ui_min(selected - count / 2, total - count));
     int end = area.column + area.columns - 1, value_at = area.column + area.columns * 3 / 8;
     for (int i = 0; i < count; i++) {
-        const struct guest_key *key = &view->keys.rows[first + i];
+        const struct external_app_key *key = &view->keys.rows[first + i];
         char name[80] = "";
         int row = area.row + i;
         store_key_name(&TEXT(name), model_world(view->model), key->key);

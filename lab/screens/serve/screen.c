@@ -66,7 +66,7 @@ static void press_served_key(struct model *model)
                                    "앱이 기록한 키가 아직 없습니다."));
         return;
     }
-    const struct guest_key *row = &keys.rows[model->row < keys.count ? model->row : 0];
+    const struct external_app_key *row = &keys.rows[model->row < keys.count ? model->row : 0];
     if (!model->ports_open) /* else the app would wait */
         drive_play(model, false);
     screen_enter(model, "trace", row->write);

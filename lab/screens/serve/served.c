@@ -23,7 +23,7 @@ static const char *key_count(struct served_view *view, uint32_t count)
 
 static const char *risk_sentence(struct served_view *view)
 {
-    const struct guest_key_counts *counts = &view->keys.counts;
+    const struct external_app_key_counts *counts = &view->keys.counts;
     bool broken = view->phase == SERVING_BROKEN;
     uint32_t lost = broken ? counts->lost : 0;
     uint32_t deleted = counts->undelete + (broken ? counts->back : 0);
@@ -44,7 +44,7 @@ static const char *risk_sentence(struct served_view *view)
 
 static const char *result_headline(struct served_view *view)
 {
-    const struct guest_key_counts *counts = &view->keys.counts;
+    const struct external_app_key_counts *counts = &view->keys.counts;
     if (counts->lost)
         return stage_print(&view->stage,
                            SAY("Redis recovered, but it lost acknowledged writes to %s.",
@@ -56,7 +56,7 @@ static const char *result_headline(struct served_view *view)
 
 static const char *result_detail(struct served_view *view)
 {
-    const struct guest_key_counts *counts = &view->keys.counts;
+    const struct external_app_key_counts *counts = &view->keys.counts;
     if (counts->back)
         return stage_print(
             &view->stage,
@@ -127,7 +127,7 @@ static struct ui_node app_node(struct served_view *view)
     int64_t connections = app_metric(view, "connections");
     char program[96] = "";
     struct text text = TEXT(program);
-    text_add(&text, guest_program(model_world(view->model), view->app->id));
+    text_add(&text, external_app_program(model_world(view->model), view->app->id));
     language_clean(&text, 0);
     struct ui_node node = {
         .columns = 30,
@@ -154,7 +154,7 @@ static struct ui_node store_node(struct served_view *view, uint32_t max_dots)
 {
     struct stage *stage = &view->stage;
     const struct world *world = model_world(view->model);
-    const struct guest_key_counts *counts = &view->keys.counts;
+    const struct external_app_key_counts *counts = &view->keys.counts;
     const char *save = parameter_text(world, view->store->id, STORE_SAVE);
     const char *aof = parameter_get(world, view->store->id, STORE_APPENDONLY) ? "yes" : "no";
     bool broken = view->phase == SERVING_BROKEN, lost = view->phase == SERVING_BACK && counts->lost;
@@ -164,8 +164,8 @@ static struct ui_node store_node(struct served_view *view, uint32_t max_dots)
         stage,
         counts->lost ? SAY(UI_BAD_BOLD("%s") " left", UI_BAD_BOLD("%s") " 남음") : UI_STRONG("%s"),
         key_count(view, kept));
-    struct guest_said last;
-    bool active = guest_said(world, view->app->id, 0, &last) &&
+    struct external_app_said last;
+    bool active = external_app_said(world, view->app->id, 0, &last) &&
                   last.asked_ns + SECOND_NS > view->model->look.now_ns;
     return (struct ui_node){
         .columns = 45,
@@ -191,7 +191,7 @@ static struct ui_node store_node(struct served_view *view, uint32_t max_dots)
 static void picture_draw(struct served_view *view, struct canvas *canvas, struct rect *body)
 {
     const struct look *look = &view->model->look;
-    const struct guest_key_counts *counts = &view->keys.counts;
+    const struct external_app_key_counts *counts = &view->keys.counts;
     unsigned processes = 0;
     for (const struct part *part = look->parts; part < look->parts + look->part_count; part++)
         processes += catalog[part->kind]->process && part != view->app;
@@ -224,9 +224,9 @@ static void status_draw(struct served_view *view, struct canvas *canvas, struct 
     struct stage *stage = &view->stage;
     const struct world *world = model_world(view->model);
     const struct system_status *status = &view->model->look.status;
-    struct guest_key newest;
-    struct guest_said said;
-    int64_t lost = guest_keys(world, view->app->id, &newest, 1).lost;
+    struct external_app_key newest;
+    struct external_app_said said;
+    int64_t lost = external_app_keys(world, view->app->id, &newest, 1).lost;
     int64_t failed = app_metric(view, "refused") + app_metric(view, "timed_out");
     bool silent = app_metric(view, "no_answer") > (int64_t)SERVED_SLOW_NS;
     /* Which keys are lost is known only when Redis has loaded its files, so writes count until
@@ -234,7 +234,7 @@ static void status_draw(struct served_view *view, struct canvas *canvas, struct 
     bool counts_writes = view->wiped && view->keys.counts.at_risk > 0;
     lost = counts_writes ? app_metric(view, "lost") : lost;
     const char *latency = NULL;
-    for (uint32_t i = 0; !latency && guest_said(world, view->app->id, i, &said); i++)
+    for (uint32_t i = 0; !latency && external_app_said(world, view->app->id, i, &said); i++)
         if (said.answered_ns && !said.blocks)
             latency =
                 stage_value(stage, UNIT_DURATION, (int64_t)(said.answered_ns - said.asked_ns));

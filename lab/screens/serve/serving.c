@@ -18,7 +18,7 @@
 
 uint32_t serving_app(const struct model *model)
 {
-    return model->session ? guest_find(model_world(model)) : 0;
+    return model->session ? external_app_find(model_world(model)) : 0;
 }
 
 const struct part *serving_store(const struct model *model)
@@ -38,9 +38,9 @@ enum serving_stage serving_stage(const struct model *model)
     if (!app || !store)
         return SERVING_WAITS;
     if (!store->up || store->paused || look_number(&model->look, store, "loading") ||
-        guest_door(model_world(model), app, store->id) != DOOR_OPEN)
+        external_app_door(model_world(model), app, store->id) != DOOR_OPEN)
         return SERVING_BROKEN;
-    if (!guest_said(model_world(model), app, 0, &(struct guest_said){0}))
+    if (!external_app_said(model_world(model), app, 0, &(struct external_app_said){0}))
         return SERVING_WAITS;
     return serving_of(model)->pulled_ns ? SERVING_BACK : SERVING_RUNS;
 }
@@ -51,7 +51,8 @@ static void keys_since(const struct model *model, uint64_t since_ns, struct serv
     memset(keys, 0, sizeof *keys);
     if (!app)
         return;
-    keys->counts = guest_keys_since(model_world(model), app, since_ns, keys->rows, SERVING_KEYS);
+    keys->counts =
+        external_app_keys_since(model_world(model), app, since_ns, keys->rows, SERVING_KEYS);
     keys->count = keys->counts.all + keys->counts.back; /* those that may come back stand last */
     keys->count = keys->count < SERVING_KEYS ? keys->count : SERVING_KEYS;
 }

@@ -25,9 +25,9 @@ enum serving_stage serving_stage(const struct model *model);
 
 /* Its keys: lost ones first, then those at risk. */
 struct served_keys {
-    struct guest_key rows[SERVING_KEYS];
+    struct external_app_key rows[SERVING_KEYS];
     uint32_t count; /* of rows */
-    struct guest_key_counts counts;
+    struct external_app_key_counts counts;
 };
 void serving_keys(const struct model *model, struct served_keys *keys);
 uint32_t serving_at_stake(const struct model *model); /* keys that a fault could take now */

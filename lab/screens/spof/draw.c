@@ -133,7 +133,7 @@ static void summary_draw(struct stage *stage, struct canvas *canvas, struct rect
                  STYLE_TEXT, words);
 }
 
-void singles_draw(const struct model *model, struct canvas *canvas)
+void spof_screen_draw(const struct model *model, struct canvas *canvas)
 {
     static struct stage shown; /* It is too large for the web page's stack. */
     struct stage *stage = &shown;

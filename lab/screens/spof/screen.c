@@ -66,7 +66,7 @@ static bool asks_metric(const char *line)
     return false;
 }
 
-static bool singles_asked(struct model *model, const char *line)
+static bool spof_screen_asked(struct model *model, const char *line)
 {
     if (session_hidden(model->session, "spof.parts"))
         return false;
@@ -82,7 +82,7 @@ static bool singles_asked(struct model *model, const char *line)
     return true;
 }
 
-static void singles_replay(struct model *model)
+static void spof_screen_replay(struct model *model)
 {
     const struct singles *singles = singles_of(model);
     if (!singles->spof || singles->cursor >= singles->spof->count)
@@ -98,7 +98,7 @@ static void singles_replay(struct model *model)
     drive_play(model, true);
 }
 
-static void singles_step(struct model *model, int by)
+static void spof_screen_step(struct model *model, int by)
 {
     struct singles *singles = singles_of(model);
     singles->cursor =
@@ -111,17 +111,18 @@ static void tell(const struct model *model, struct text *to)
     spof_report(singles_of(model)->spof, to, model->language);
 }
 
-static const struct action keys[] = {{"Enter", ON_LINE, {"replay", "재현"}, .call = singles_replay},
-                                     {.also = select_keys},
-                                     {.also = escape_keys},
-                                     {0}};
-static const struct listener listener = {.closed = singles_forget, .takes = singles_asked};
+static const struct action keys[] = {
+    {"Enter", ON_LINE, {"replay", "재현"}, .call = spof_screen_replay},
+    {.also = select_keys},
+    {.also = escape_keys},
+    {0}};
+static const struct listener listener = {.closed = singles_forget, .takes = spof_screen_asked};
 
-const struct screen singles_screen = {.name = "singles",
-                                      .shows = SHOWS_DETAIL | SHOWS_WORK,
-                                      .back = TO_BELOW,
-                                      .draw = singles_draw,
-                                      .keys = keys,
-                                      .step = singles_step,
-                                      .listener = &listener,
-                                      .tell = tell};
+const struct screen spof_screen_screen = {.name = "singles",
+                                          .shows = SHOWS_DETAIL | SHOWS_WORK,
+                                          .back = TO_BELOW,
+                                          .draw = spof_screen_draw,
+                                          .keys = keys,
+                                          .step = spof_screen_step,
+                                          .listener = &listener,
+                                          .tell = tell};

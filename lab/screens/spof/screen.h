@@ -4,9 +4,9 @@
 
 #include "lab/app/model/screens.h"
 
-extern const struct screen singles_screen;
-#define PLACE_SINGLES (&singles_screen)
+extern const struct screen spof_screen_screen;
+#define PLACE_SINGLES (&spof_screen_screen)
 
-void singles_draw(const struct model *model, struct canvas *canvas);
+void spof_screen_draw(const struct model *model, struct canvas *canvas);
 
 #endif

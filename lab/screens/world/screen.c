@@ -107,7 +107,7 @@ static const struct action analysis_keys[] = {
      .says = compare_words},
     {.also = twins_keys},
     {"l", IN_HELP, {"event log, rewind", "이벤트 로그, 되감기"}, .call = open_event_log},
-    {"y", ON_LINE, {"share a link", "링크 공유"}, .call = linked_copy, .says = share_words},
+    {"y", ON_LINE, {"share a link", "링크 공유"}, .call = linked_run_copy, .says = share_words},
     {0}};
 
 static const struct action keys[] = {

@@ -13,13 +13,13 @@
 
 static uint64_t bisect_loads(uint64_t low, uint64_t high)
 {
-    if (high - low <= 1 || high * 100 <= low * (100 + GAP_PERCENT))
+    if (high - low <= 1 || high * 100 <= low * (100 + BISECTION_PERCENT))
         return 0;
     uint64_t sum = low + high;
     return sum / 2 + (sum % 4 == 3); /* A half is rounded to the even number. */
 }
 
-uint64_t bisection_choose_next_load(const struct gap *gap, uint64_t start, uint64_t max)
+uint64_t bisection_choose_next_load(const struct bisection *gap, uint64_t start, uint64_t max)
 {
     if (!gap->high && !gap->low)
         return start;
@@ -38,7 +38,7 @@ uint64_t bisection_choose_next_load(const struct gap *gap, uint64_t start, uint6
     return high < gap->high ? high : low > gap->low ? low : 0;
 }
 
-void bisection_record_load_verdict(struct gap *gap, uint64_t load,
+void bisection_record_load_verdict(struct bisection *gap, uint64_t load,
                                    const struct limit_verdict *verdict)
 {
     assert(load != 0); /* A bound of 0 means that it is not known yet. */

@@ -4,9 +4,9 @@
 
 #include "lab/search/limit/step.h"
 
-#define GAP_PERCENT 4
+#define BISECTION_PERCENT 4
 
-struct gap {
+struct bisection {
     uint64_t low, high; /* Either is 0 until a run has passed or failed. */
     const struct limit_verdict *held, *broke;
     uint64_t first_low, first_high; /* The bounds at which the bisection began. */
@@ -15,9 +15,9 @@ struct gap {
 };
 
 /* Returns the load to try next, or 0 if the gap is as small as it will be. */
-uint64_t bisection_choose_next_load(const struct gap *gap, uint64_t start, uint64_t max);
+uint64_t bisection_choose_next_load(const struct bisection *gap, uint64_t start, uint64_t max);
 /* Moves one of the bounds to `load`.  `verdict` is NULL for a pass that is only assumed. */
-void bisection_record_load_verdict(struct gap *gap, uint64_t load,
+void bisection_record_load_verdict(struct bisection *gap, uint64_t load,
                                    const struct limit_verdict *verdict);
 
 #endif

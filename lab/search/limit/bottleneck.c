@@ -18,30 +18,31 @@
 enum answer { UNKNOWN, BREAKS, HOLDS };
 
 struct naming {
-    struct limit_bench *bench;
-    struct wall_groups *groups;
+    struct limit_trial_pool *bench;
+    struct bottleneck_groups *groups;
     uint64_t load, enough_ns, short_ns;
-    const struct limit_step *retest;  /* The run that failed, if an ordinary one holds. */
-    bool is_first;                    /* It is the wall of the system as it is. */
-    bool may_pass_short;              /* A short run may show that a change helps. */
-    bool has_short_pass;              /* One of them did. */
-    bool was_misled;                  /* The full run contradicted the short runs. */
-    const struct limit_verdict *last; /* step */
-    const struct wall_signs *signs;   /* of that one */
+    const struct limit_step *retest;      /* The run that failed, if an ordinary one holds. */
+    bool is_first;                        /* It is the wall of the system as it is. */
+    bool may_pass_short;                  /* A short run may show that a change helps. */
+    bool has_short_pass;                  /* One of them did. */
+    bool was_misled;                      /* The full run contradicted the short runs. */
+    const struct limit_verdict *last;     /* step */
+    const struct bottleneck_signs *signs; /* of that one */
     struct limit_changes changes;
 };
 
 /* With the groups that are raised.  One for which there is no room is raised no longer. */
 static enum answer try_it(struct naming *naming)
 {
-    struct wall_groups *groups = naming->groups;
+    struct bottleneck_groups *groups = naming->groups;
     naming->changes.count = 0;
     if (groups->before)
         naming->changes = *groups->before;
     for (int hint = HINT_HARD; hint >= HINT_NONE; hint--)
-        for (struct wall_group *group = groups->list; group < groups->list + groups->count; group++)
+        for (struct bottleneck_group *group = groups->list; group < groups->list + groups->count;
+             group++)
             if (group->raised && (int)group->hint == hint)
-                group->raised = wall_group_add(groups, group, &naming->changes);
+                group->raised = bottleneck_group_add(groups, group, &naming->changes);
     const struct limit_step step = {.load = naming->load,
                                     .seed = naming->retest ? naming->retest->seed : 0,
                                     .is_soak = naming->retest && naming->retest->is_soak,
@@ -49,19 +50,20 @@ static enum answer try_it(struct naming *naming)
                                     .enough_ns = naming->retest ? 0 : naming->enough_ns,
                                     .short_ns = naming->short_ns,
                                     .purpose = LIMIT_FOR_WALL,
-                                    .look = wall_signs_look};
+                                    .look = bottleneck_signs_look};
     const struct limit_verdict *verdict = limit_ask(naming->bench, &step);
     if (verdict == NULL)
         return UNKNOWN;
     naming->last = verdict;
     naming->has_short_pass |= verdict->held && verdict->is_short;
-    naming->signs = (const struct wall_signs *)(const void *)verdict->notes;
+    naming->signs = (const struct bottleneck_signs *)(const void *)verdict->notes;
     return verdict->held && !verdict->refused ? HOLDS : BREAKS;
 }
 
 /* Takes back what it can of these, with which it holds: all at once, or else each half in turn, the
  * dearer one first.  `needed`: it is known to break without them. */
-static bool take_back(struct naming *naming, struct wall_group **these, uint32_t count, bool needed)
+static bool take_back(struct naming *naming, struct bottleneck_group **these, uint32_t count,
+                      bool needed)
 {
     if (!needed) {
         for (uint32_t i = 0; i < count; i++)
@@ -88,15 +90,15 @@ static bool take_back(struct naming *naming, struct wall_group **these, uint32_t
 static enum answer raise_enough(struct naming *naming)
 {
     enum { SURELY_FULL, FULL, GENERATOR, EVERYTHING };
-    struct wall_groups *groups = naming->groups;
+    struct bottleneck_groups *groups = naming->groups;
     for (int round = SURELY_FULL; round <= EVERYTHING; round++) {
         bool is_more = false;
-        for (struct wall_group *group = groups->list; group < groups->list + groups->count;
+        for (struct bottleneck_group *group = groups->list; group < groups->list + groups->count;
              group++) {
-            int from = group->hint == HINT_HARD   ? SURELY_FULL
-                       : group->hint == HINT_SOFT ? FULL
-                       : wall_is_generator(group) ? GENERATOR
-                                                  : EVERYTHING;
+            int from = group->hint == HINT_HARD         ? SURELY_FULL
+                       : group->hint == HINT_SOFT       ? FULL
+                       : bottleneck_is_generator(group) ? GENERATOR
+                                                        : EVERYTHING;
             is_more = is_more || from == round;
             group->raised = from <= round;
         }
@@ -109,7 +111,7 @@ static enum answer raise_enough(struct naming *naming)
 
 static bool keep_the_needed(struct naming *naming)
 {
-    struct wall_group *raised[LIMIT_CHANGES_MAX];
+    struct bottleneck_group *raised[LIMIT_CHANGES_MAX];
     uint32_t count = 0;
     for (uint32_t i = 0; i < naming->groups->count && count < LIMIT_CHANGES_MAX; i++)
         if (naming->groups->list[i].raised)
@@ -118,12 +120,13 @@ static bool keep_the_needed(struct naming *naming)
 }
 
 /* Twins are raised together, but those that were not saturated are blamed only if they matter. */
-static bool drop_idle_twins(struct naming *naming, const struct wall_signs *signs)
+static bool drop_idle_twins(struct naming *naming, const struct bottleneck_signs *signs)
 {
-    struct wall_groups *groups = naming->groups;
-    for (struct wall_group *group = groups->list; group < groups->list + groups->count; group++) {
-        const struct wall_group whole = *group;
-        if (!group->raised || !wall_group_narrow(groups, group, signs))
+    struct bottleneck_groups *groups = naming->groups;
+    for (struct bottleneck_group *group = groups->list; group < groups->list + groups->count;
+         group++) {
+        const struct bottleneck_group whole = *group;
+        if (!group->raised || !bottleneck_group_narrow(groups, group, signs))
             continue;
         enum answer answer = try_it(naming);
         if (answer == UNKNOWN)
@@ -135,15 +138,15 @@ static bool drop_idle_twins(struct naming *naming, const struct wall_signs *sign
 }
 
 /* The load generator comes first: the system's wall is not known before it can send enough. */
-static void moved_take(const struct wall_groups *groups, struct limit_wall *wall,
+static void moved_take(const struct bottleneck_groups *groups, struct limit_wall *wall,
                        bool *of_generator)
 {
-    const struct wall_group *end = groups->list + groups->count;
-    for (const struct wall_group *group = groups->list; group < end; group++)
-        *of_generator = *of_generator || (group->raised && wall_is_generator(group));
-    for (const struct wall_group *group = groups->list; group < end; group++)
-        if (group->raised && wall_is_generator(group) == *of_generator)
-            (void)wall_group_add(groups, group, &wall->moved); /* it had room in the step */
+    const struct bottleneck_group *end = groups->list + groups->count;
+    for (const struct bottleneck_group *group = groups->list; group < end; group++)
+        *of_generator = *of_generator || (group->raised && bottleneck_is_generator(group));
+    for (const struct bottleneck_group *group = groups->list; group < end; group++)
+        if (group->raised && bottleneck_is_generator(group) == *of_generator)
+            (void)bottleneck_group_add(groups, group, &wall->moved); /* it had room in the step */
 }
 
 static bool queued_at_once(const struct limit_verdict *verdict)
@@ -157,12 +160,12 @@ static bool queued_at_once(const struct limit_verdict *verdict)
  * the load generator, and that tests it anyway. */
 static enum answer confirm_fix(struct naming *naming, bool misses_users)
 {
-    const struct wall_groups *groups = naming->groups;
+    const struct bottleneck_groups *groups = naming->groups;
     if (!naming->has_short_pass || (misses_users && !naming->is_first))
         return HOLDS;
-    for (const struct wall_group *group = groups->list; group < groups->list + groups->count;
+    for (const struct bottleneck_group *group = groups->list; group < groups->list + groups->count;
          group++)
-        if (group->raised && wall_is_generator(group))
+        if (group->raised && bottleneck_is_generator(group))
             return HOLDS;
     naming->short_ns = TIME_NEVER;
     return try_it(naming);
@@ -176,14 +179,14 @@ static bool name_from_longer_run(struct naming *naming, uint64_t breaks_at, stru
     naming->short_ns = naming->enough_ns = 0;
     if (try_it(naming) == UNKNOWN)
         return false;
-    (void)wall_words_of_signs(wall, naming->groups, naming->signs);
+    (void)bottleneck_words_of_signs(wall, naming->groups, naming->signs);
     return true;
 }
 
 static bool name_it(struct naming *naming, uint64_t breaks_at, struct limit_wall *wall,
                     bool *of_generator)
 {
-    struct wall_groups *groups = naming->groups;
+    struct bottleneck_groups *groups = naming->groups;
     enum answer answer = try_it(naming);
     if (answer == HOLDS) { /* by luck */
         naming->load = breaks_at;
@@ -191,18 +194,19 @@ static bool name_it(struct naming *naming, uint64_t breaks_at, struct limit_wall
     }
     if (answer != BREAKS)
         return answer == HOLDS;
-    const struct wall_signs *as_it_is = naming->signs;
+    const struct bottleneck_signs *as_it_is = naming->signs;
     const struct goals_judged *missed = &naming->last->judged;
-    for (struct wall_group *group = groups->list; group < groups->list + groups->count; group++)
-        group->hint = wall_signs_show(as_it_is, groups, group) ? group->row->hint : HINT_NONE;
+    for (struct bottleneck_group *group = groups->list; group < groups->list + groups->count;
+         group++)
+        group->hint = bottleneck_signs_show(as_it_is, groups, group) ? group->row->hint : HINT_NONE;
     naming->enough_ns = queued_at_once(naming->last) ? ENOUGH_NS : 0;
     if (naming->short_ns && naming->may_pass_short && limit_failure_is_overload(missed) &&
         naming->last->counted_ns <= ENOUGH_NS / 2)
         naming->short_ns = groups->raised->unit == LIMIT_PEOPLE ? LIMIT_SHORT_CROWD_NS : SECOND_NS;
     answer = raise_enough(naming);
-    if (answer == BREAKS && !wall_words_of_backlog(wall, missed) &&
-        !wall_words_of_signs(wall, groups, naming->signs) &&
-        !wall_words_of_signs(wall, groups, as_it_is))
+    if (answer == BREAKS && !bottleneck_words_of_backlog(wall, missed) &&
+        !bottleneck_words_of_signs(wall, groups, naming->signs) &&
+        !bottleneck_words_of_signs(wall, groups, as_it_is))
         return name_from_longer_run(naming, breaks_at, wall);
     if (answer != HOLDS)
         return answer == BREAKS;
@@ -213,15 +217,16 @@ static bool name_it(struct naming *naming, uint64_t breaks_at, struct limit_wall
     if (answer != HOLDS)
         return false;
     moved_take(groups, wall, of_generator);
-    wall_words_of_groups(wall, groups, as_it_is);
+    bottleneck_words_of_groups(wall, groups, as_it_is);
     return true;
 }
 
-bool limit_wall_find(struct limit_bench *bench, const struct limit_changes *before, uint64_t limit,
-                     uint64_t breaks_at, bool is_first, struct limit_wall *wall, bool *of_generator)
+bool limit_bottleneck_find(struct limit_trial_pool *bench, const struct limit_changes *before,
+                           uint64_t limit, uint64_t breaks_at, bool is_first,
+                           struct limit_wall *wall, bool *of_generator)
 {
     struct naming *naming = malloc(sizeof *naming);
-    uint64_t load = limit + (limit + 2) / 4, most = limit_bench_raised(bench)->most;
+    uint64_t load = limit + (limit + 2) / 4, most = limit_trial_pool_raised(bench)->most;
     bool known = true; /* without memory it stays without a name */
     wall->moved.count = 0;
     wall->words[LANGUAGE_EN][0] = wall->words[LANGUAGE_KO][0] = '\0';
@@ -230,33 +235,33 @@ bool limit_wall_find(struct limit_bench *bench, const struct limit_changes *befo
     load = load > breaks_at ? load : breaks_at;
     for (unsigned attempt = 0; naming && (attempt == 0 || naming->was_misled); attempt++) {
         *naming = (struct naming){.bench = bench,
-                                  .groups = wall_groups_open(bench, before),
+                                  .groups = bottleneck_groups_open(bench, before),
                                   .load = load,
                                   .short_ns = limit_allows_short_run(bench, load) ? TIME_NEVER : 0,
                                   .is_first = is_first,
                                   .may_pass_short = attempt == 0};
         known = !naming->groups || name_it(naming, breaks_at, wall, of_generator);
-        wall_groups_close(naming->groups);
+        bottleneck_groups_close(naming->groups);
     }
     free(naming);
     return known;
 }
 
-bool limit_wall_find_for_retest(struct limit_bench *bench, const struct limit_step *retest,
-                                struct limit_wall *wall)
+bool limit_bottleneck_find_for_retest(struct limit_trial_pool *bench,
+                                      const struct limit_step *retest, struct limit_wall *wall)
 {
     struct naming *naming = xcalloc(1, sizeof *naming);
     bool of_generator = false;
     *wall = (struct limit_wall){.limit = LIMIT_UNKNOWN};
     *naming = (struct naming){.bench = bench,
-                              .groups = wall_groups_open(bench, retest->changes),
+                              .groups = bottleneck_groups_open(bench, retest->changes),
                               .load = retest->load,
                               .retest = retest,
                               .is_first = true};
     const bool known = !naming->groups || name_it(naming, retest->load, wall, &of_generator);
     if (of_generator)
         *wall = (struct limit_wall){.limit = LIMIT_UNKNOWN};
-    wall_groups_close(naming->groups);
+    bottleneck_groups_close(naming->groups);
     free(naming);
     return known;
 }

@@ -12,16 +12,16 @@
  * The first wall is always confirmed by a full run.
  * *of_generator: wall->moved are settings of the load generator, which is no part of the system:
  * search again with them. */
-bool limit_wall_find(struct limit_bench *bench, const struct limit_changes *before, uint64_t limit,
-                     uint64_t breaks_at, bool is_first, struct limit_wall *wall,
-                     bool *of_generator);
+bool limit_bottleneck_find(struct limit_trial_pool *bench, const struct limit_changes *before,
+                           uint64_t limit, uint64_t breaks_at, bool is_first,
+                           struct limit_wall *wall, bool *of_generator);
 
 /* The same for a load that failed only in a longer run or with another seed, as `retest` did. */
-bool limit_wall_find_for_retest(struct limit_bench *bench, const struct limit_step *retest,
-                                struct limit_wall *wall);
+bool limit_bottleneck_find_for_retest(struct limit_trial_pool *bench,
+                                      const struct limit_step *retest, struct limit_wall *wall);
 
 /* Fills went_back, recovers_at, recovers_after_ns and cured, from result->limit. */
-bool limit_back_find(struct limit_bench *bench, const struct limit_changes *changes,
+bool limit_back_find(struct limit_trial_pool *bench, const struct limit_changes *changes,
                      struct limit_result *result);
 
 /* --- in words ----------------------------------------------------------------------------------

@@ -13,7 +13,7 @@
 #define ALL_PORTS        "1024 65535"
 #define AUTO_CONNECTIONS "50"
 
-_Static_assert(sizeof(struct wall_signs) <= LIMIT_NOTES_BYTES, "they are a step's notes");
+_Static_assert(sizeof(struct bottleneck_signs) <= LIMIT_NOTES_BYTES, "they are a step's notes");
 
 /* --- twins ------------------------------------------------------------------------------------ */
 
@@ -57,7 +57,7 @@ static uint64_t likeness_of(const struct world *world, uint32_t id)
 }
 
 /* Machines are twins when what runs on them is; one on which nothing runs is left out. */
-static bool likeness_take(struct wall_groups *groups)
+static bool likeness_take(struct bottleneck_groups *groups)
 {
     const struct world *world = groups->world;
     uint32_t last = 0;
@@ -79,7 +79,7 @@ static bool likeness_take(struct wall_groups *groups)
 /* --- values ----------------------------------------------------------------------------------- */
 
 /* As it is with the changes so far.  False: the part has no such setting. */
-static bool value_now(const struct wall_groups *groups, uint32_t id, const char *key,
+static bool value_now(const struct bottleneck_groups *groups, uint32_t id, const char *key,
                       struct text *to)
 {
     const struct kind *kind = component_kind(groups->world, id);
@@ -109,8 +109,8 @@ static bool value_now(const struct wall_groups *groups, uint32_t id, const char 
 }
 
 /* Each item of a list is raised.  False: it is off, or has no limit. */
-static bool more_add(struct text *to, const struct wall_row *row, const struct parameter *setting,
-                     const char *was, uint64_t least)
+static bool more_add(struct text *to, const struct bottleneck_row *row,
+                     const struct parameter *setting, const char *was, uint64_t least)
 {
     char item[32];
     while (text_list_next(&was, item, sizeof item)) {
@@ -129,7 +129,7 @@ static bool more_add(struct text *to, const struct wall_row *row, const struct p
 }
 
 /* Of a text such as "rate=10r/s burst=20", each number that begins a value is raised. */
-static void numbers_raise(struct text *to, const struct wall_row *row, const char *was)
+static void numbers_raise(struct text *to, const struct bottleneck_row *row, const char *was)
 {
     for (const char *at = was; *at;) {
         char *end;
@@ -143,26 +143,27 @@ static void numbers_raise(struct text *to, const struct wall_row *row, const cha
 }
 
 /* To give calls_connections must not make the pool of a database smaller. */
-static uint64_t least_of(const struct wall_groups *groups, const struct wall_row *row, uint32_t id)
+static uint64_t least_of(const struct bottleneck_groups *groups, const struct bottleneck_row *row,
+                         uint32_t id)
 {
     char size[32];
     struct text text = TEXT(size);
     const struct kind *kind = component_kind(groups->world, id);
     if (strcmp(row->key, "calls_connections") != 0 ||
         parameter_is_written(groups->world, id, (unsigned)parameter_find(kind, row->key)) ||
-        !wall_has_pool(groups->world, id) || !value_now(groups, id, "maximumPoolSize", &text))
+        !bottleneck_has_pool(groups->world, id) || !value_now(groups, id, "maximumPoolSize", &text))
         return 0;
     return 2 * strtoull(size, NULL, 10);
 }
 
 /* False: in this part it is no wall, or there is no more of it. */
-static bool group_take(const struct wall_groups *groups, const struct wall_row *row, uint32_t id,
-                       struct wall_group *group)
+static bool group_take(const struct bottleneck_groups *groups, const struct bottleneck_row *row,
+                       uint32_t id, struct bottleneck_group *group)
 {
     const struct world *world = groups->world;
     const struct kind *kind = component_kind(world, id);
     struct text was = TEXT(group->was), value = TEXT(group->value);
-    *group = (struct wall_group){.row = row, .first = id, .likeness = groups->likeness[id]};
+    *group = (struct bottleneck_group){.row = row, .first = id, .likeness = groups->likeness[id]};
     if (group->likeness == 0 || !value_now(groups, id, row->key, &was) ||
         (row->counts && !row->counts(world, id)))
         return false;
@@ -170,7 +171,7 @@ static bool group_take(const struct wall_groups *groups, const struct wall_row *
     if (strcmp(component_at(world, id)->name, groups->raised->part) == 0 &&
         parameter_find(kind, groups->raised->key) == place)
         return false;
-    if (wall_is_generator(group) && strcmp(group->was, "auto") == 0) {
+    if (bottleneck_is_generator(group) && strcmp(group->was, "auto") == 0) {
         text_clear(&was);
         text_add(&was, AUTO_CONNECTIONS);
     }
@@ -186,22 +187,22 @@ static bool group_take(const struct wall_groups *groups, const struct wall_row *
 
 /* --- groups ----------------------------------------------------------------------------------- */
 
-bool wall_is_generator(const struct wall_group *group)
+bool bottleneck_is_generator(const struct bottleneck_group *group)
 {
     return group->row->kind == KIND_CLIENT;
 }
 
-static bool are_twins(const struct wall_group *a, const struct wall_group *b)
+static bool are_twins(const struct bottleneck_group *a, const struct bottleneck_group *b)
 {
     return a->row == b->row && a->likeness == b->likeness && strcmp(a->was, b->was) == 0;
 }
 
-static void row_take(struct wall_groups *groups, const struct wall_row *row)
+static void row_take(struct bottleneck_groups *groups, const struct bottleneck_row *row)
 {
     const uint32_t begin = groups->count;
-    for (uint32_t id = 0; groups->count < WALL_GROUPS_MAX &&
+    for (uint32_t id = 0; groups->count < BOTTLENECK_GROUPS_MAX &&
                           (id = component_next(groups->world, id, row->kind)) != 0;) {
-        struct wall_group *group = &groups->list[groups->count];
+        struct bottleneck_group *group = &groups->list[groups->count];
         bool is_new = group_take(groups, row, id, group);
         for (uint32_t i = begin; is_new && i < groups->count; i++)
             is_new = !are_twins(&groups->list[i], group);
@@ -209,32 +210,33 @@ static void row_take(struct wall_groups *groups, const struct wall_row *row)
     }
 }
 
-struct wall_groups *wall_groups_open(struct limit_bench *bench, const struct limit_changes *before)
+struct bottleneck_groups *bottleneck_groups_open(struct limit_trial_pool *bench,
+                                                 const struct limit_changes *before)
 {
-    struct wall_groups *groups = calloc(1, sizeof *groups);
+    struct bottleneck_groups *groups = calloc(1, sizeof *groups);
     if (groups == NULL)
         return NULL;
-    groups->world = limit_bench_world(bench);
-    groups->raised = limit_bench_raised(bench);
+    groups->world = limit_trial_pool_world(bench);
+    groups->raised = limit_trial_pool_raised(bench);
     groups->before = before;
     if (!likeness_take(groups)) {
         free(groups);
         return NULL;
     }
-    for (const struct wall_row *row = wall_rows; row->key; row++)
+    for (const struct bottleneck_row *row = bottleneck_rows; row->key; row++)
         if (row->times != 0)
             row_take(groups, row);
     return groups;
 }
 
-void wall_groups_close(struct wall_groups *groups)
+void bottleneck_groups_close(struct bottleneck_groups *groups)
 {
     if (groups)
         free(groups->likeness);
     free(groups);
 }
 
-static bool signs_have(const struct wall_signs *signs, struct wall_sign sign)
+static bool signs_have(const struct bottleneck_signs *signs, struct bottleneck_sign sign)
 {
     for (uint32_t i = 0; i < signs->count; i++)
         if (signs->list[i].part == sign.part && signs->list[i].row == sign.row)
@@ -242,16 +244,17 @@ static bool signs_have(const struct wall_signs *signs, struct wall_sign sign)
     return false;
 }
 
-static bool is_saturated(const struct wall_signs *signs, const struct wall_group *group,
+static bool is_saturated(const struct bottleneck_signs *signs, const struct bottleneck_group *group,
                          uint32_t id)
 {
-    return signs_have(signs, (struct wall_sign){id, (uint32_t)(group->row - wall_rows)});
+    return signs_have(signs,
+                      (struct bottleneck_sign){id, (uint32_t)(group->row - bottleneck_rows)});
 }
 
-uint32_t wall_group_next(const struct wall_groups *groups, const struct wall_group *group,
-                         uint32_t id)
+uint32_t bottleneck_group_next(const struct bottleneck_groups *groups,
+                               const struct bottleneck_group *group, uint32_t id)
 {
-    struct wall_group other;
+    struct bottleneck_group other;
     if (id == 0)
         return group->first;
     while ((id = component_next(groups->world, id, group->row->kind)) != 0)
@@ -268,11 +271,11 @@ static void words_put(char *to, size_t bytes, const char *words)
     text_add(&text, words);
 }
 
-bool wall_group_add(const struct wall_groups *groups, const struct wall_group *group,
-                    struct limit_changes *to)
+bool bottleneck_group_add(const struct bottleneck_groups *groups,
+                          const struct bottleneck_group *group, struct limit_changes *to)
 {
     uint32_t count = to->count;
-    for (uint32_t id = 0; (id = wall_group_next(groups, group, id)) != 0; count++) {
+    for (uint32_t id = 0; (id = bottleneck_group_next(groups, group, id)) != 0; count++) {
         if (count == LIMIT_CHANGES_MAX)
             return false;
         struct limit_change *change = &to->list[count];
@@ -287,20 +290,21 @@ bool wall_group_add(const struct wall_groups *groups, const struct wall_group *g
 
 /* --- what is full ----------------------------------------------------------------------------- */
 
-static void sight_note(struct wall_signs *signs, const struct world *world, uint32_t id,
+static void sight_note(struct bottleneck_signs *signs, const struct world *world, uint32_t id,
                        const char *setting)
 {
-    for (const struct wall_row *row = wall_rows; row->key; row++) {
+    for (const struct bottleneck_row *row = bottleneck_rows; row->key; row++) {
         if (row->hint == HINT_NONE || strcmp(row->sign ? row->sign : row->key, setting) != 0)
             continue;
-        struct wall_sign sign = {row->kind == KIND_MACHINE ? component_at(world, id)->machine : id,
-                                 (uint32_t)(row - wall_rows)};
+        struct bottleneck_sign sign = {row->kind == KIND_MACHINE ? component_at(world, id)->machine
+                                                                 : id,
+                                       (uint32_t)(row - bottleneck_rows)};
         if (signs->count < sizeof signs->list / sizeof *signs->list && !signs_have(signs, sign))
             signs->list[signs->count++] = sign;
     }
 }
 
-void wall_signs_look(struct session *session, uint64_t counted_ns, void *notes)
+void bottleneck_signs_look(struct session *session, uint64_t counted_ns, void *notes)
 {
     const struct world *world = session_variant(session, 0)->world;
     struct wall_sight sights[WALL_SIGHTS_MOST];
@@ -310,11 +314,11 @@ void wall_signs_look(struct session *session, uint64_t counted_ns, void *notes)
                 sight_note(notes, world, id, sights[i].setting);
 }
 
-bool wall_group_narrow(const struct wall_groups *groups, struct wall_group *group,
-                       const struct wall_signs *signs)
+bool bottleneck_group_narrow(const struct bottleneck_groups *groups, struct bottleneck_group *group,
+                             const struct bottleneck_signs *signs)
 {
     uint32_t first = 0, idle = 0;
-    for (uint32_t id = 0; (id = wall_group_next(groups, group, id)) != 0;)
+    for (uint32_t id = 0; (id = bottleneck_group_next(groups, group, id)) != 0;)
         if (!is_saturated(signs, group, id))
             idle++;
         else if (first == 0)
@@ -326,10 +330,11 @@ bool wall_group_narrow(const struct wall_groups *groups, struct wall_group *grou
     return true;
 }
 
-bool wall_signs_show(const struct wall_signs *signs, const struct wall_groups *groups,
-                     const struct wall_group *group)
+bool bottleneck_signs_show(const struct bottleneck_signs *signs,
+                           const struct bottleneck_groups *groups,
+                           const struct bottleneck_group *group)
 {
-    for (uint32_t id = 0; (id = wall_group_next(groups, group, id)) != 0;)
+    for (uint32_t id = 0; (id = bottleneck_group_next(groups, group, id)) != 0;)
         if (is_saturated(signs, group, id))
             return true;
     return false;

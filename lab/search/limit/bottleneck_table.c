@@ -54,7 +54,7 @@ static bool asks(const struct world *world, uint32_t id, bool a_database)
     return false;
 }
 
-bool wall_has_pool(const struct world *world, uint32_t id)
+bool bottleneck_has_pool(const struct world *world, uint32_t id)
 {
     return asks(world, id, true);
 }
@@ -72,7 +72,8 @@ static bool sends_at_a_rate(const struct world *world, uint32_t id)
     return !parameter_is_set_to(world, id, "op", "ws") &&
            !parameter_is_set_to(world, id, "op", "location") &&
            !parameter_is_set_to(world, id, "rate", "max") &&
-           !(wall_has_pool(world, id) && parameter_is_set_to(world, id, "connections", "auto"));
+           !(bottleneck_has_pool(world, id) &&
+             parameter_is_set_to(world, id, "connections", "auto"));
 }
 
 static bool carries(const struct world *world, uint32_t machine, enum role role)
@@ -106,7 +107,7 @@ static bool serves(const struct world *world, uint32_t machine)
     }
 
 /* clang-format off */
-const struct wall_row wall_rows[] = {
+const struct bottleneck_row bottleneck_rows[] = {
     {KIND_CLIENT, "connections", 4, 1, .counts = sends_at_a_rate, .words = CONNECTIONS},
     {KIND_NONE, "rate_limit", 2, 1, .words = RATE_LIMIT},
     {KIND_NONE, "bulkhead", 2, 1, .words = {"the bulkhead of {0}", "{0}의 벌크헤드"}},
@@ -141,7 +142,7 @@ const struct wall_row wall_rows[] = {
     {KIND_NONE, "fixedDelay", 1, 2, .counts = backlogs_has_relay, .words = {"the relay of {0}", "{0}의 릴레이"}},
     {KIND_NONE, "replica_parallel_workers", 2, 1, .counts = is_replica,
      .words = {"the replication applier threads of {0}", "{0}의 복제 적용 스레드"}},
-    {KIND_NONE, "maximumPoolSize", 2, 1, .hint = HINT_SOFT, .counts = wall_has_pool,
+    {KIND_NONE, "maximumPoolSize", 2, 1, .hint = HINT_SOFT, .counts = bottleneck_has_pool,
      .words = {"the connection pool of {0}", "{0}의 커넥션 풀"}},
     {KIND_SERVER, "calls_connections", 2, 1, .hint = HINT_SOFT, .counts = has_lines,
      .words = {"outbound connections of {0}", "{0}의 아웃바운드 커넥션"}},

@@ -48,7 +48,7 @@ static struct some processes_on(const struct world *world, const struct some *ho
 
 /* Appends "CPU on web-1 (cores=2)".  A phrase that does not fit is left out whole. */
 static void clause_add(struct limit_wall *wall, const struct world *world,
-                       const struct wall_row *row, const struct some *some, const char *was)
+                       const struct bottleneck_row *row, const struct some *some, const char *was)
 {
     for (enum language language = 0; language < LANGUAGES; language++) {
         char names[2 * NAMES_SAID * (NAME_BYTES + 8)] = "", *words = wall->words[language];
@@ -80,31 +80,32 @@ static void clause_add(struct limit_wall *wall, const struct world *world,
 }
 
 /* The parts that show a row's sign; of a machine, only those on it (0: any). */
-static struct some some_showing(const struct world *world, const struct wall_signs *signs,
-                                const struct wall_row *row, uint32_t machine)
+static struct some some_showing(const struct world *world, const struct bottleneck_signs *signs,
+                                const struct bottleneck_row *row, uint32_t machine)
 {
     struct some some = {0};
-    for (const struct wall_sign *sign = signs->list; sign < signs->list + signs->count; sign++)
-        if (&wall_rows[sign->row] == row &&
+    for (const struct bottleneck_sign *sign = signs->list; sign < signs->list + signs->count;
+         sign++)
+        if (&bottleneck_rows[sign->row] == row &&
             (machine == 0 || component_at(world, sign->part)->machine == machine))
             some_add(&some, sign->part);
     return some;
 }
 
-static void group_say(struct limit_wall *wall, const struct wall_groups *groups,
-                      const struct wall_group *group)
+static void group_say(struct limit_wall *wall, const struct bottleneck_groups *groups,
+                      const struct bottleneck_group *group)
 {
     struct some some = {0};
-    for (uint32_t id = 0; (id = wall_group_next(groups, group, id)) != 0;)
+    for (uint32_t id = 0; (id = bottleneck_group_next(groups, group, id)) != 0;)
         some_add(&some, id);
     clause_add(wall, groups->world, group->row, &some, group->was);
 }
 
 /* A faster disk or CPU shortens the time for which a lock is held, but the lock is the cause. */
-static void contention_say(struct limit_wall *wall, const struct wall_groups *groups,
-                           const struct wall_signs *signs, const char *lock, uint32_t machine)
+static void contention_say(struct limit_wall *wall, const struct bottleneck_groups *groups,
+                           const struct bottleneck_signs *signs, const char *lock, uint32_t machine)
 {
-    const struct wall_row *row = wall_rows;
+    const struct bottleneck_row *row = bottleneck_rows;
     while (strcmp(row->key, lock) != 0)
         row++;
     struct some some = some_showing(groups->world, signs, row, machine);
@@ -112,11 +113,11 @@ static void contention_say(struct limit_wall *wall, const struct wall_groups *gr
         clause_add(wall, groups->world, row, &some, "");
 }
 
-void wall_words_of_groups(struct limit_wall *wall, const struct wall_groups *groups,
-                          const struct wall_signs *signs)
+void bottleneck_words_of_groups(struct limit_wall *wall, const struct bottleneck_groups *groups,
+                                const struct bottleneck_signs *signs)
 {
     contention_say(wall, groups, signs, WALL_ROUTE_LOCK, 0);
-    for (const struct wall_group *group = groups->list; group < groups->list + groups->count;
+    for (const struct bottleneck_group *group = groups->list; group < groups->list + groups->count;
          group++) {
         if (!group->raised)
             continue;
@@ -126,7 +127,7 @@ void wall_words_of_groups(struct limit_wall *wall, const struct wall_groups *gro
     }
 }
 
-bool wall_words_of_backlog(struct limit_wall *wall, const struct goals_judged *judged)
+bool bottleneck_words_of_backlog(struct limit_wall *wall, const struct goals_judged *judged)
 {
     const struct goal_broken *broken = judged->broken;
     bool is_table = broken->kind == GOAL_TABLE_GROWS;
@@ -142,25 +143,25 @@ bool wall_words_of_backlog(struct limit_wall *wall, const struct goals_judged *j
 }
 
 /* First what has no setting, then what is surely full.  Threads and pools would have helped. */
-bool wall_words_of_signs(struct limit_wall *wall, const struct wall_groups *groups,
-                         const struct wall_signs *signs)
+bool bottleneck_words_of_signs(struct limit_wall *wall, const struct bottleneck_groups *groups,
+                               const struct bottleneck_signs *signs)
 {
-    const struct wall_group *best = NULL;
-    for (const struct wall_row *row = wall_rows; row->key; row++) {
+    const struct bottleneck_group *best = NULL;
+    for (const struct bottleneck_row *row = bottleneck_rows; row->key; row++) {
         struct some some = some_showing(groups->world, signs, row, 0);
         if (row->times == 0 && some.count != 0) {
             clause_add(wall, groups->world, row, &some, "");
             return true;
         }
     }
-    for (const struct wall_group *group = groups->list; group < groups->list + groups->count;
+    for (const struct bottleneck_group *group = groups->list; group < groups->list + groups->count;
          group++)
-        if (group->row->hint == HINT_HARD && !best && wall_signs_show(signs, groups, group))
+        if (group->row->hint == HINT_HARD && !best && bottleneck_signs_show(signs, groups, group))
             best = group;
     if (best == NULL)
         return false;
-    struct wall_group saturated = *best;
-    (void)wall_group_narrow(groups, &saturated, signs);
+    struct bottleneck_group saturated = *best;
+    (void)bottleneck_group_narrow(groups, &saturated, signs);
     group_say(wall, groups, &saturated);
     return true;
 }

@@ -53,8 +53,8 @@ static void cure_take(struct limit_changes *off, const struct world *world, uint
     off->count += off_add(&TEXT(change->value), world, id, at);
 }
 
-void limit_cures_find(struct limit_changes *off, const struct world *world,
-                      const struct limit_raised *raised)
+void limit_mitigations_find(struct limit_changes *off, const struct world *world,
+                            const struct limit_raised *raised)
 {
     off->count = 0;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
@@ -63,7 +63,7 @@ void limit_cures_find(struct limit_changes *off, const struct world *world,
                 cure_take(off, world, id, keys[i]);
 }
 
-void limit_cures_add(struct text *text, const struct limit_changes *off)
+void limit_mitigations_add(struct text *text, const struct limit_changes *off)
 {
     for (uint32_t i = 0; i < off->count; i++) {
         const struct limit_change *cure = &off->list[i];

@@ -15,7 +15,7 @@
 #define SHORT_SEARCH_NS (1500 * MS_NS)
 
 /* A run that would end the search by passing has its full length at once. */
-static void step_choose_length(const struct limit_bench *bench, struct gap gap,
+static void step_choose_length(const struct limit_trial_pool *bench, struct bisection gap,
                                struct limit_step *step)
 {
     bisection_record_load_verdict(&gap, step->load, NULL);
@@ -28,7 +28,8 @@ static void step_choose_length(const struct limit_bench *bench, struct gap gap,
 /* Other cores go on as if this step held: if it breaks, it mostly does so soon, and little of their
  * work is in vain.  While the load doubles they go only one step ahead, since worlds grow with it.
  */
-static void next_foresee(struct limit_bench *bench, struct gap gap, struct limit_step step)
+static void next_foresee(struct limit_trial_pool *bench, struct bisection gap,
+                         struct limit_step step)
 {
     bisection_record_load_verdict(&gap, step.load, NULL);
     for (unsigned unknown = 0; unknown < (gap.high ? AHEAD_MOST : 1);) {
@@ -42,7 +43,7 @@ static void next_foresee(struct limit_bench *bench, struct gap gap, struct limit
 }
 
 /* Asks for the step, and with `in_full` also for its full run if the verdict is a short one. */
-static const struct limit_verdict *step_ask(struct limit_bench *bench, struct limit_step step,
+static const struct limit_verdict *step_ask(struct limit_trial_pool *bench, struct limit_step step,
                                             bool in_full)
 {
     const struct limit_verdict *verdict = limit_ask(bench, &step);
@@ -63,12 +64,12 @@ struct limit_tried *limit_record_run(struct limit_result *result, uint64_t load,
 }
 
 static bool gap_narrow(struct limit_search *search, uint64_t start, uint32_t moved, bool in_full,
-                       struct gap *gap)
+                       struct bisection *gap)
 {
     struct limit_result *result = &search->result;
     struct limit_step step = {.changes = &search->changes,
                               .purpose = moved ? LIMIT_FOR_MOVED : LIMIT_FOR_SEARCH};
-    *gap = (struct gap){0};
+    *gap = (struct bisection){0};
     while ((step.load = bisection_choose_next_load(gap, start, result->raised.most))) {
         step_choose_length(&search->bench, *gap, &step);
         const struct limit_verdict *verdict = step_ask(&search->bench, step, in_full);
@@ -110,7 +111,8 @@ static bool bound_confirm(struct limit_search *search, uint32_t moved, uint64_t 
 
 /* Short runs narrow the gap, and full runs confirm its bounds.  If they disagree, short runs are
  * misleading for this system, and the search is repeated without them. */
-static bool gap_find(struct limit_search *search, uint64_t start, uint32_t moved, struct gap *gap)
+static bool gap_find(struct limit_search *search, uint64_t start, uint32_t moved,
+                     struct bisection *gap)
 {
     uint32_t tried_count = search->result.tried_count;
     if (!gap_narrow(search, start, moved, false, gap))
@@ -129,7 +131,7 @@ static bool gap_find(struct limit_search *search, uint64_t start, uint32_t moved
     return gap_narrow(search, start, moved, true, gap);
 }
 
-static enum limit_outcome outcome_of(const struct limit_setup *setup, const struct gap *gap)
+static enum limit_outcome outcome_of(const struct limit_setup *setup, const struct bisection *gap)
 {
     if (gap->broke && gap->broke->refused) /* the lab's own room, or the setting's range, ends */
         return gap->low ? LIMIT_NEVER_BREAKS : LIMIT_FAILED;
@@ -170,7 +172,7 @@ void limit_record_pass(struct limit_search *search, const struct limit_verdict *
         result->helped.list[result->helped.count++] = setup->ports;
 }
 
-static void limit_put(struct limit_search *search, const struct gap *gap)
+static void limit_put(struct limit_search *search, const struct bisection *gap)
 {
     const struct limit_setup *setup = &search->bench.setup;
     struct limit_result *result = &search->result;
@@ -194,7 +196,7 @@ enum found { FOUND_NOTHING, FOUND_GAP, FOUND_WALL };
 /* The limit with the first `moved` walls moved, and the wall there.  Where that is the load
  * generator, it gets more and the search goes on. */
 static enum found wall_reach(struct limit_search *search, uint64_t start, uint32_t moved,
-                             struct gap *gap)
+                             struct bisection *gap)
 {
     struct limit_result *result = &search->result;
     struct limit_wall *wall = &result->walls[moved];
@@ -210,8 +212,8 @@ static enum found wall_reach(struct limit_search *search, uint64_t start, uint32
             return FOUND_WALL;
         memset(wall, 0, sizeof *wall);
         wall->limit = LIMIT_UNKNOWN;
-        if (!limit_wall_find(&search->bench, &search->changes, gap->low, gap->high, moved == 0,
-                             wall, &of_generator))
+        if (!limit_bottleneck_find(&search->bench, &search->changes, gap->low, gap->high,
+                                   moved == 0, wall, &of_generator))
             return FOUND_GAP;
         if (!of_generator || helps == HELPS_MOST) {
             /* Without walls this was only to see whether it is the load generator. */
@@ -229,7 +231,7 @@ static bool walls_move(struct limit_search *search)
     uint64_t held = result->highest;
     for (uint32_t moved = 1; moved < search->walls && moved <= result->wall_count; moved++) {
         struct limit_wall *wall = &result->walls[moved - 1];
-        struct gap gap;
+        struct bisection gap;
         if (wall->moved.count == 0)
             break;
         changes_join(&search->changes, &wall->moved);
@@ -251,7 +253,7 @@ static bool walls_move(struct limit_search *search)
 static bool without_find(struct limit_search *search)
 {
     struct limit_result *result = &search->result, *bare = &search->bare;
-    struct gap gap;
+    struct bisection gap;
     if (result->cures.count == 0)
         return true;
     search->changes = result->helped;
@@ -273,7 +275,7 @@ static bool without_find(struct limit_search *search)
 static void stages_go(struct limit_search *search)
 {
     struct limit_result *result = &search->result;
-    struct gap gap;
+    struct bisection gap;
     enum found found = wall_reach(search, result->raised.start, 0, &gap);
     if (found != FOUND_WALL)
         return;
@@ -301,9 +303,9 @@ void limit_plan(struct limit_search *search)
     result->goals = setup->goals;
     result->plans = setup->plans;
     memcpy(result->generator, setup->generator, sizeof result->generator);
-    limit_cures_find(&result->cures, limit_bench_world(&search->bench), &setup->raised);
+    limit_mitigations_find(&result->cures, limit_trial_pool_world(&search->bench), &setup->raised);
     search->changes.count = 0;
-    limit_bench_begin_pass(&search->bench);
+    limit_trial_pool_begin_pass(&search->bench);
     stages_go(search);
     result->runs = search->bench.asked;
 }

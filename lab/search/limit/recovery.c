@@ -14,10 +14,10 @@ static uint64_t share_of(const struct limit_result *result, unsigned i)
     return load != 0 ? load : 1;
 }
 
-bool limit_back_find(struct limit_bench *bench, const struct limit_changes *changes,
+bool limit_back_find(struct limit_trial_pool *bench, const struct limit_changes *changes,
                      struct limit_result *result)
 {
-    const struct limit_raised *raised = limit_bench_raised(bench);
+    const struct limit_raised *raised = limit_trial_pool_raised(bench);
     const uint64_t peak = result->highest + (result->highest + 1) / 2;
     struct limit_step step = {.load = share_of(result, 0),
                               .changes = changes,

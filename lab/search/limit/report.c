@@ -127,7 +127,7 @@ static void cure_rows(struct text_table *table, const struct limit_result *resul
 {
     if (result->cures.count == 0)
         return;
-    limit_cures_add(begin_row(table, "mitigations", "적용된 대응책"), &result->cures);
+    limit_mitigations_add(begin_row(table, "mitigations", "적용된 대응책"), &result->cures);
     text_table_end_row(table);
     if (!result->without.known)
         return;

@@ -32,7 +32,7 @@ void limit_close(struct limit_search *search)
     if (!search)
         return;
     runner_close(search->runner);
-    limit_bench_close(&search->bench);
+    limit_trial_pool_close(&search->bench);
     free(search);
 }
 
@@ -45,7 +45,7 @@ static bool step_start(void *user, void *worker, uint64_t index)
 {
     struct limit_search *search = user;
     struct limit_entry *entry =
-        search->result.stage == LIMIT_DONE ? NULL : limit_bench_take(&search->bench);
+        search->result.stage == LIMIT_DONE ? NULL : limit_trial_pool_take(&search->bench);
     (void)index;
     if (entry)
         limit_worker_begin(worker, &search->bench.setup, entry);
@@ -63,7 +63,7 @@ static bool step_sync(void *user, void *state)
 {
     const struct limit_search *search = user;
     struct limit_entry *entry = ((struct limit_worker *)state)->entry;
-    if (search->result.stage == LIMIT_DONE || !limit_bench_wants(&search->bench, entry))
+    if (search->result.stage == LIMIT_DONE || !limit_trial_pool_wants(&search->bench, entry))
         entry->state = STEP_WAITS;
     return entry->state == STEP_RUNS;
 }

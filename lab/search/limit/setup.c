@@ -14,7 +14,7 @@
 #define START_USUAL 50 /* where the file's own value is none: 0/s, max, auto */
 
 struct opening {
-    struct limit_bench *bench;
+    struct limit_trial_pool *bench;
     struct limit_setup *setup;
     const struct limit_options *options;
     struct text trouble;
@@ -252,7 +252,7 @@ static bool cannot_rise(struct opening *opening)
 
 static bool raised_find(struct opening *opening, uint32_t *id, int *row)
 {
-    struct world *world = limit_bench_world(opening->bench);
+    struct world *world = limit_trial_pool_world(opening->bench);
     const char *raise = opening->options->raise, *dot = strchr(raise, '.');
     struct command command;
     struct error error = {0};
@@ -328,7 +328,7 @@ static void raised_put(struct limit_setup *setup, const struct world *world, uin
 static bool ports_widen(struct opening *opening, uint32_t client)
 {
     struct limit_setup *setup = opening->setup;
-    struct world *world = limit_bench_world(opening->bench);
+    struct world *world = limit_trial_pool_world(opening->bench);
     uint32_t machine = component_at(world, client)->machine;
     struct limit_change *ports = &setup->ports;
     char line[LINE_BYTES];
@@ -346,7 +346,7 @@ static bool ports_widen(struct opening *opening, uint32_t client)
 
 static bool raised_take(struct opening *opening)
 {
-    struct world *world = limit_bench_world(opening->bench);
+    struct world *world = limit_trial_pool_world(opening->bench);
     const char *file = opening->options->file;
     uint32_t client = component_next(world, 0, KIND_CLIENT), id = client;
     if (!client)
@@ -377,7 +377,7 @@ void limit_setup_load_add(struct text *text, const struct limit_setup *setup, ui
 
 /* --- the whole -------------------------------------------------------------------------------- */
 
-bool limit_setup_open(struct limit_bench *bench, const char *script, size_t bytes,
+bool limit_setup_open(struct limit_trial_pool *bench, const char *script, size_t bytes,
                       const struct limit_options *options, struct limit_trouble *trouble)
 {
     struct limit_setup *setup = &bench->setup;
@@ -396,7 +396,7 @@ bool limit_setup_open(struct limit_bench *bench, const char *script, size_t byte
     return good && raised_take(&opening) && goals_settle(&opening);
 }
 
-void limit_setup_close(struct limit_bench *bench)
+void limit_setup_close(struct limit_trial_pool *bench)
 {
     session_close(bench->built);
     free(bench->setup.script);

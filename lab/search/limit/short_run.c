@@ -21,9 +21,9 @@ bool short_run_is_possible(const struct limit_setup *setup, const struct world *
     return load >= HIGH_LOAD && is_traffic && is_steady && !setup->goals.count;
 }
 
-bool limit_allows_short_run(const struct limit_bench *bench, uint64_t load)
+bool limit_allows_short_run(const struct limit_trial_pool *bench, uint64_t load)
 {
-    return short_run_is_possible(&bench->setup, limit_bench_world(bench), load);
+    return short_run_is_possible(&bench->setup, limit_trial_pool_world(bench), load);
 }
 
 bool limit_failure_is_overload(const struct goals_judged *judged)

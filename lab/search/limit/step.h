@@ -131,22 +131,24 @@ struct limit_raised {
     uint64_t start, most; /* loads: the file's own, and the largest that is tried */
 };
 
-struct limit_bench;
+struct limit_trial_pool;
 
 /* The verdict, which stays where it is; NULL: it is not known yet, and will be worked on.  Asking
  * for several before giving up lets them run side by side. */
-const struct limit_verdict *limit_ask(struct limit_bench *bench, const struct limit_step *step);
+const struct limit_verdict *limit_ask(struct limit_trial_pool *bench,
+                                      const struct limit_step *step);
 /* It may be asked for next: a core that has nothing to do begins with it.  The verdict, if
  * there is one, may only choose what else is foreseen: whether it is there depends on the cores. */
-const struct limit_verdict *limit_foresee(struct limit_bench *bench, const struct limit_step *step);
+const struct limit_verdict *limit_foresee(struct limit_trial_pool *bench,
+                                          const struct limit_step *step);
 
 /* Whether the load is high enough, and the system steady enough, for a step to set `short_ns`. */
-bool limit_allows_short_run(const struct limit_bench *bench, uint64_t load);
+bool limit_allows_short_run(const struct limit_trial_pool *bench, uint64_t load);
 /* Whether requests queued or users could not connect, which even a short run shows. */
 bool limit_failure_is_overload(const struct goals_judged *judged);
 
 /* The world as it is built, with --set and --with, at 0 s: to read its parts and settings. */
-struct world *limit_bench_world(const struct limit_bench *bench);
-const struct limit_raised *limit_bench_raised(const struct limit_bench *bench);
+struct world *limit_trial_pool_world(const struct limit_trial_pool *bench);
+const struct limit_raised *limit_trial_pool_raised(const struct limit_trial_pool *bench);
 
 #endif

@@ -19,7 +19,7 @@ static bool changes_equal(const struct limit_kept *kept, const struct limit_chan
     return true;
 }
 
-static const struct limit_kept *changes_keep(struct limit_bench *bench,
+static const struct limit_kept *changes_keep(struct limit_trial_pool *bench,
                                              const struct limit_changes *changes)
 {
     if (!changes || changes->count == 0)
@@ -37,7 +37,7 @@ static const struct limit_kept *changes_keep(struct limit_bench *bench,
     return bench->kept = kept;
 }
 
-static struct limit_entry *entry_of(struct limit_bench *bench, const struct limit_step *step)
+static struct limit_entry *entry_of(struct limit_trial_pool *bench, const struct limit_step *step)
 {
     const struct limit_kept *changes = changes_keep(bench, step->changes);
     for (uint32_t i = 0; i < bench->entry_count; i++) {
@@ -60,7 +60,7 @@ static struct limit_entry *entry_of(struct limit_bench *bench, const struct limi
     return bench->entries[bench->entry_count++] = entry;
 }
 
-const struct limit_verdict *limit_ask(struct limit_bench *bench, const struct limit_step *step)
+const struct limit_verdict *limit_ask(struct limit_trial_pool *bench, const struct limit_step *step)
 {
     struct limit_entry *entry = entry_of(bench, step);
     if (entry->asked_in != bench->pass) {
@@ -71,35 +71,36 @@ const struct limit_verdict *limit_ask(struct limit_bench *bench, const struct li
     return entry->state == STEP_DONE ? &entry->verdict : NULL;
 }
 
-const struct limit_verdict *limit_foresee(struct limit_bench *bench, const struct limit_step *step)
+const struct limit_verdict *limit_foresee(struct limit_trial_pool *bench,
+                                          const struct limit_step *step)
 {
     struct limit_entry *entry = entry_of(bench, step);
-    if (!limit_bench_wants(bench, entry)) {
+    if (!limit_trial_pool_wants(bench, entry)) {
         entry->foreseen_in = bench->pass;
         entry->place = bench->places++;
     }
     return entry->state == STEP_DONE ? &entry->verdict : NULL;
 }
 
-void limit_bench_begin_pass(struct limit_bench *bench)
+void limit_trial_pool_begin_pass(struct limit_trial_pool *bench)
 {
     bench->pass++;
     bench->places = bench->asked = 0;
 }
 
-bool limit_bench_wants(const struct limit_bench *bench, const struct limit_entry *entry)
+bool limit_trial_pool_wants(const struct limit_trial_pool *bench, const struct limit_entry *entry)
 {
     return entry->asked_in == bench->pass || entry->foreseen_in == bench->pass;
 }
 
 /* The first that is asked for; after it what was foreseen before others were asked for, since that
  * brings the next answer nearer. */
-struct limit_entry *limit_bench_take(struct limit_bench *bench)
+struct limit_entry *limit_trial_pool_take(struct limit_trial_pool *bench)
 {
     struct limit_entry *first = NULL, *asked = NULL;
     for (uint32_t i = 0; i < bench->entry_count; i++) {
         struct limit_entry *entry = bench->entries[i];
-        if (entry->state == STEP_DONE || !limit_bench_wants(bench, entry))
+        if (entry->state == STEP_DONE || !limit_trial_pool_wants(bench, entry))
             continue;
         if (entry->asked_in == bench->pass && (!asked || entry->place < asked->place))
             asked = entry;
@@ -113,17 +114,17 @@ struct limit_entry *limit_bench_take(struct limit_bench *bench)
     return first;
 }
 
-struct world *limit_bench_world(const struct limit_bench *bench)
+struct world *limit_trial_pool_world(const struct limit_trial_pool *bench)
 {
     return session_variant(bench->built, 0)->world;
 }
 
-const struct limit_raised *limit_bench_raised(const struct limit_bench *bench)
+const struct limit_raised *limit_trial_pool_raised(const struct limit_trial_pool *bench)
 {
     return &bench->setup.raised;
 }
 
-void limit_bench_close(struct limit_bench *bench)
+void limit_trial_pool_close(struct limit_trial_pool *bench)
 {
     for (uint32_t i = 0; i < bench->entry_count; i++)
         free(bench->entries[i]);

@@ -49,7 +49,7 @@ struct limit_setup {
     struct goals goals;
 };
 
-struct limit_bench {
+struct limit_trial_pool {
     struct limit_setup setup;
     struct session *built;
     struct limit_kept *kept;
@@ -59,9 +59,9 @@ struct limit_bench {
 };
 
 /* setup.c */
-bool limit_setup_open(struct limit_bench *bench, const char *script, size_t bytes,
+bool limit_setup_open(struct limit_trial_pool *bench, const char *script, size_t bytes,
                       const struct limit_options *options, struct limit_trouble *trouble);
-void limit_setup_close(struct limit_bench *bench);
+void limit_setup_close(struct limit_trial_pool *bench);
 /* The world at 0 s.  NULL with the error. */
 struct session *limit_setup_build(const struct limit_setup *setup, uint32_t seed,
                                   struct error *error);
@@ -70,14 +70,14 @@ void limit_setup_load_add(struct text *text, const struct limit_setup *setup, ui
 void limit_set_add(struct text *text, const char *part, const char *key, const char *value);
 
 /* trial_pool.c */
-void limit_bench_begin_pass(struct limit_bench *bench);
+void limit_trial_pool_begin_pass(struct limit_trial_pool *bench);
 /* The most urgent step that nobody runs, which then runs; NULL: none. */
-struct limit_entry *limit_bench_take(struct limit_bench *bench);
-bool limit_bench_wants(const struct limit_bench *bench, const struct limit_entry *entry);
-void limit_bench_close(struct limit_bench *bench);
+struct limit_entry *limit_trial_pool_take(struct limit_trial_pool *bench);
+bool limit_trial_pool_wants(const struct limit_trial_pool *bench, const struct limit_entry *entry);
+void limit_trial_pool_close(struct limit_trial_pool *bench);
 
 struct limit_search {
-    struct limit_bench bench;
+    struct limit_trial_pool bench;
     uint32_t walls, seeds;
     bool no_way_back;
     struct limit_result result;

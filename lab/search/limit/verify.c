@@ -104,7 +104,7 @@ static void verify_record_check(struct limit_result *result, uint64_t load,
 /* Steps down until a load passes, and then bisects.  Returns 0 when no load is left to test. */
 static uint64_t verify_choose_next_load(uint64_t passed, uint64_t failed, uint64_t percent)
 {
-    if (failed <= passed + 1 || (failed - 1) * 100 <= passed * (100 + GAP_PERCENT))
+    if (failed <= passed + 1 || (failed - 1) * 100 <= passed * (100 + BISECTION_PERCENT))
         return 0;
     if (passed)
         return (passed + failed) / 2;
@@ -116,7 +116,7 @@ bool limit_verify(struct limit_search *search, const struct limit_verdict *first
 {
     struct limit_result *result = &search->result;
     struct load_check best = {0};
-    uint64_t passed = 0, percent = GAP_PERCENT;
+    uint64_t passed = 0, percent = BISECTION_PERCENT;
     for (uint64_t load = result->limit, steps = 1; load; steps++) {
         struct load_check check = {.first = steps == 1 ? first : NULL};
         if (!verify_first_seed(search, load, &check) || !verify_other_seeds(search, load, &check) ||
@@ -154,5 +154,5 @@ bool limit_verify(struct limit_search *search, const struct limit_verdict *first
                                       .seed = seed,
                                       .changes = &search->changes,
                                       .is_soak = seed == 0};
-    return limit_wall_find_for_retest(&search->bench, &retest, &result->walls[0]);
+    return limit_bottleneck_find_for_retest(&search->bench, &retest, &result->walls[0]);
 }

@@ -95,7 +95,7 @@ static bool columns_choose(struct look *look, struct session *session, const cha
             return false;
         }
     if (!wanted_count)
-        telling_offer(session, metric_offer, look);
+        key_metrics_offer(session, metric_offer, look);
     if (look->columns->metric_count)
         return true;
     error_set(&error, ERROR_SWEEP_NO_METRIC, 0, "--metric redis-1.cpu");

@@ -13,15 +13,15 @@
 #define HAS_REPEATED  0x10u
 #define HAS_SAME_TIME 0x20u /* and as many events as the one before */
 
-struct tape_piece {
+struct input_log_piece {
     uint32_t refs; /* stretches */
     uint32_t used, limit;
     unsigned char bytes[];
 };
 
 /* What a tape has of a piece. */
-struct tape_stretch {
-    struct tape_piece *piece;
+struct input_log_stretch {
+    struct input_log_piece *piece;
     uint32_t from, to;
     uint64_t first;           /* number of its first input */
     uint64_t time_ns, events; /* of the input before it */
@@ -50,7 +50,7 @@ static uint64_t number_take(const unsigned char **at)
 
 /* --- pieces ----------------------------------------------------------------------------------- */
 
-static void piece_let(struct tape *tape, struct tape_piece *piece)
+static void piece_let(struct input_log *tape, struct input_log_piece *piece)
 {
     if (--piece->refs > 0)
         return;
@@ -58,12 +58,12 @@ static void piece_let(struct tape *tape, struct tape_piece *piece)
     free(piece);
 }
 
-static struct tape_stretch *last_of(const struct tape *tape)
+static struct input_log_stretch *last_of(const struct input_log *tape)
 {
     return tape->stretch_count == 0 ? NULL : &tape->stretches[tape->stretch_count - 1];
 }
 
-static struct tape_stretch *stretch_new(struct tape *tape)
+static struct input_log_stretch *stretch_new(struct input_log *tape)
 {
     if (tape->stretch_count == tape->stretch_limit) {
         uint32_t limit = tape->stretch_limit == 0 ? 16 : tape->stretch_limit * 2;
@@ -77,10 +77,10 @@ static struct tape_stretch *stretch_new(struct tape *tape)
 }
 
 /* Returns a stretch that has room for so many bytes at its end; NULL: memory is short. */
-static struct tape_stretch *room_for(struct tape *tape, uint32_t bytes, bool always)
+static struct input_log_stretch *room_for(struct input_log *tape, uint32_t bytes, bool always)
 {
-    struct tape_stretch *last = last_of(tape);
-    struct tape_memory *memory = tape->memory;
+    struct input_log_stretch *last = last_of(tape);
+    struct input_log_memory *memory = tape->memory;
     /* Another tape that shares the piece may have gone on in it. */
     if (last != NULL && last->to == last->piece->used && bytes <= last->piece->limit - last->to)
         return last;
@@ -88,23 +88,23 @@ static struct tape_stretch *room_for(struct tape *tape, uint32_t bytes, bool alw
     uint64_t all = sizeof *last->piece + limit;
     if ((!always && memory->bytes + all > memory->most) || stretch_new(tape) == NULL)
         return NULL;
-    struct tape_piece *piece = malloc(all);
+    struct input_log_piece *piece = malloc(all);
     if (piece == NULL)
         return NULL;
-    *piece = (struct tape_piece){.refs = 1, .limit = limit};
+    *piece = (struct input_log_piece){.refs = 1, .limit = limit};
     memory->bytes += all;
     last = &tape->stretches[tape->stretch_count++];
-    *last = (struct tape_stretch){
+    *last = (struct input_log_stretch){
         .piece = piece, .first = tape->count, .time_ns = tape->time_ns, .events = tape->events};
     return last;
 }
 
 /* --- writing ---------------------------------------------------------------------------------- */
 
-static unsigned char *head_put(unsigned char *to, const struct tape *tape,
-                               const struct tape_input *input)
+static unsigned char *head_put(unsigned char *to, const struct input_log *tape,
+                               const struct input_log_input *input)
 {
-    const struct guest_input *said = &input->input;
+    const struct external_app_input *said = &input->input;
     bool same = input->time_ns == tape->time_ns && input->events == tape->events;
     *to++ = (unsigned char)(said->kind | (input->repeated ? HAS_REPEATED : 0) |
                             (same ? HAS_SAME_TIME : 0));
@@ -112,15 +112,15 @@ static unsigned char *head_put(unsigned char *to, const struct tape *tape,
         to = number_put(to, input->time_ns - tape->time_ns);
         to = number_put(to, input->events - tape->events);
     }
-    if (said->kind == GUEST_DATE)
+    if (said->kind == EXTERNAL_APP_DATE)
         return number_put(to, said->date_ms);
-    if (said->kind != GUEST_SERVES)
+    if (said->kind != EXTERNAL_APP_SERVES)
         to = number_put(to, said->number);
-    if (said->kind == GUEST_SERVES || said->kind == GUEST_OPENS)
+    if (said->kind == EXTERNAL_APP_SERVES || said->kind == EXTERNAL_APP_OPENS)
         to = number_put(to, said->to);
-    if (said->kind == GUEST_SERVES)
+    if (said->kind == EXTERNAL_APP_SERVES)
         to = number_put(to, said->port);
-    if (said->kind == GUEST_SAYS) {
+    if (said->kind == EXTERNAL_APP_SAYS) {
         to = number_put(to, said->wire_bytes);
         to = number_put(to, said->bytes);
     }
@@ -130,20 +130,21 @@ static unsigned char *head_put(unsigned char *to, const struct tape *tape,
 /* There is always room for the end of a connection. */
 static bool ends(uint32_t kind)
 {
-    return kind == GUEST_CLOSES || kind == GUEST_LEAVES;
+    return kind == EXTERNAL_APP_CLOSES || kind == EXTERNAL_APP_LEAVES;
 }
 
-bool tape_room(const struct tape_memory *memory, const struct guest_input *input, uint32_t tapes)
+bool input_log_room(const struct input_log_memory *memory, const struct external_app_input *input,
+                    uint32_t tapes)
 {
-    uint64_t words = input->kind == GUEST_SAYS ? input->bytes : 0;
-    uint64_t each = sizeof(struct tape_piece) + HEAD_BYTES + words + PIECE_BYTES;
+    uint64_t words = input->kind == EXTERNAL_APP_SAYS ? input->bytes : 0;
+    uint64_t each = sizeof(struct input_log_piece) + HEAD_BYTES + words + PIECE_BYTES;
     return ends(input->kind) || memory->bytes + tapes * each <= memory->most;
 }
 
-bool tape_put(struct tape *tape, const struct tape_input *input)
+bool input_log_put(struct input_log *tape, const struct input_log_input *input)
 {
-    uint32_t words = input->input.kind == GUEST_SAYS ? input->input.bytes : 0;
-    struct tape_stretch *last = room_for(tape, HEAD_BYTES + words, ends(input->input.kind));
+    uint32_t words = input->input.kind == EXTERNAL_APP_SAYS ? input->input.bytes : 0;
+    struct input_log_stretch *last = room_for(tape, HEAD_BYTES + words, ends(input->input.kind));
     if (last == NULL)
         return false;
     unsigned char *to = last->piece->bytes + last->to;
@@ -160,9 +161,9 @@ bool tape_put(struct tape *tape, const struct tape_input *input)
 
 /* --- reading ---------------------------------------------------------------------------------- */
 
-static void stretch_enter(struct tape_reader *reader, uint32_t i)
+static void stretch_enter(struct input_log_reader *reader, uint32_t i)
 {
-    const struct tape_stretch *stretch = &reader->tape->stretches[i];
+    const struct input_log_stretch *stretch = &reader->tape->stretches[i];
     reader->stretch = i;
     reader->at = stretch->from;
     reader->number = stretch->first;
@@ -170,9 +171,9 @@ static void stretch_enter(struct tape_reader *reader, uint32_t i)
     reader->events = stretch->events;
 }
 
-bool tape_next(struct tape_reader *reader, struct tape_input *input)
+bool input_log_next(struct input_log_reader *reader, struct input_log_input *input)
 {
-    const struct tape *tape = reader->tape;
+    const struct input_log *tape = reader->tape;
     if (reader->number >= tape->count)
         return false;
     if (reader->number == 0 || reader->at == tape->stretches[reader->stretch].to)
@@ -180,24 +181,24 @@ bool tape_next(struct tape_reader *reader, struct tape_input *input)
     const unsigned char *bytes = tape->stretches[reader->stretch].piece->bytes;
     const unsigned char *at = bytes + reader->at;
     unsigned head = *at++;
-    *input =
-        (struct tape_input){.repeated = (head & HAS_REPEATED) != 0, .input.kind = head & KIND_BITS};
-    struct guest_input *said = &input->input;
+    *input = (struct input_log_input){.repeated = (head & HAS_REPEATED) != 0,
+                                      .input.kind = head & KIND_BITS};
+    struct external_app_input *said = &input->input;
     if ((head & HAS_SAME_TIME) == 0) {
         reader->time_ns += number_take(&at);
         reader->events += number_take(&at);
     }
     input->time_ns = reader->time_ns;
     input->events = reader->events;
-    if (said->kind == GUEST_DATE)
+    if (said->kind == EXTERNAL_APP_DATE)
         said->date_ms = number_take(&at);
-    else if (said->kind != GUEST_SERVES)
+    else if (said->kind != EXTERNAL_APP_SERVES)
         said->number = (uint32_t)number_take(&at);
-    if (said->kind == GUEST_SERVES || said->kind == GUEST_OPENS)
+    if (said->kind == EXTERNAL_APP_SERVES || said->kind == EXTERNAL_APP_OPENS)
         said->to = (uint32_t)number_take(&at);
-    if (said->kind == GUEST_SERVES)
+    if (said->kind == EXTERNAL_APP_SERVES)
         said->port = (uint32_t)number_take(&at);
-    if (said->kind == GUEST_SAYS) {
+    if (said->kind == EXTERNAL_APP_SAYS) {
         said->wire_bytes = (uint32_t)number_take(&at);
         said->bytes = (uint32_t)number_take(&at);
         said->words = (const char *)at;
@@ -208,10 +209,10 @@ bool tape_next(struct tape_reader *reader, struct tape_input *input)
     return true;
 }
 
-struct tape_reader tape_at(const struct tape *tape, uint64_t number)
+struct input_log_reader input_log_at(const struct input_log *tape, uint64_t number)
 {
-    struct tape_reader reader = {.tape = tape};
-    struct tape_input input;
+    struct input_log_reader reader = {.tape = tape};
+    struct input_log_input input;
     uint32_t low = 0, high = tape->stretch_count;
     while (high - low > 1) {
         uint32_t middle = low + (high - low) / 2;
@@ -222,14 +223,14 @@ struct tape_reader tape_at(const struct tape *tape, uint64_t number)
     }
     if (number > 0 && tape->stretch_count > 0)
         stretch_enter(&reader, low);
-    while (reader.number < number && tape_next(&reader, &input))
+    while (reader.number < number && input_log_next(&reader, &input))
         ;
     return reader;
 }
 
-uint64_t tape_before(const struct tape *tape, uint64_t time_ns)
+uint64_t input_log_before(const struct input_log *tape, uint64_t time_ns)
 {
-    struct tape_input input;
+    struct input_log_input input;
     uint32_t low = 0, high = tape->stretch_count;
     while (high - low > 1) {
         uint32_t middle = low + (high - low) / 2;
@@ -238,22 +239,22 @@ uint64_t tape_before(const struct tape *tape, uint64_t time_ns)
         else
             high = middle;
     }
-    struct tape_reader reader = {.tape = tape};
+    struct input_log_reader reader = {.tape = tape};
     if (low > 0)
         stretch_enter(&reader, low);
     uint64_t before = reader.number;
-    while (tape_next(&reader, &input) && input.time_ns < time_ns)
+    while (input_log_next(&reader, &input) && input.time_ns < time_ns)
         before = reader.number;
     return before;
 }
 
 /* --- cutting, sharing ------------------------------------------------------------------------- */
 
-void tape_cut(struct tape *tape, uint64_t count)
+void input_log_cut(struct input_log *tape, uint64_t count)
 {
     if (count >= tape->count)
         return;
-    struct tape_reader end = tape_at(tape, count);
+    struct input_log_reader end = input_log_at(tape, count);
     bool whole = count == 0 || end.at == tape->stretches[end.stretch].from;
     uint32_t kept = count == 0 ? 0 : end.stretch + !whole;
     while (tape->stretch_count > kept)
@@ -263,24 +264,24 @@ void tape_cut(struct tape *tape, uint64_t count)
     tape->events = count == 0 ? 0 : end.events;
     if (whole)
         return;
-    struct tape_stretch *last = last_of(tape);
+    struct input_log_stretch *last = last_of(tape);
     last->to = end.at;
     if (last->piece->refs == 1)
         last->piece->used = end.at;
 }
 
-void tape_clear(struct tape *tape)
+void input_log_clear(struct input_log *tape)
 {
-    tape_cut(tape, 0);
+    input_log_cut(tape, 0);
     free(tape->stretches);
-    *tape = (struct tape){.memory = tape->memory};
+    *tape = (struct input_log){.memory = tape->memory};
 }
 
-bool tape_join(struct tape *tape, const struct tape *after)
+bool input_log_join(struct input_log *tape, const struct input_log *after)
 {
     uint64_t before = tape->count;
     for (uint32_t i = 0; i < after->stretch_count; i++) {
-        struct tape_stretch *stretch = stretch_new(tape);
+        struct input_log_stretch *stretch = stretch_new(tape);
         if (stretch == NULL)
             return false;
         *stretch = after->stretches[i];
@@ -296,12 +297,12 @@ bool tape_join(struct tape *tape, const struct tape *after)
     return true;
 }
 
-bool tape_share(struct tape *tape, const struct tape *from, uint64_t count)
+bool input_log_share(struct input_log *tape, const struct input_log *from, uint64_t count)
 {
-    if (!tape_join(tape, from)) {
-        tape_clear(tape);
+    if (!input_log_join(tape, from)) {
+        input_log_clear(tape);
         return false;
     }
-    tape_cut(tape, count);
+    input_log_cut(tape, count);
     return true;
 }

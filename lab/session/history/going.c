@@ -41,13 +41,13 @@ static bool run_to(const struct history *history, struct world *world, uint64_t 
 /* One step of a replay: a command, or an input of an app outside. */
 struct deed {
     const struct action *action; /* NULL: an input */
-    struct tape_input heard;
+    struct input_log_input heard;
     uint64_t time_ns, events;
 };
 
 /* Reads the next step between `at` and `to`, and moves `at` behind it.  False: no step is left. */
 static bool deed_next(const struct history *history, struct place *at, const struct place *to,
-                      struct tape_reader *reader, struct deed *deed)
+                      struct input_log_reader *reader, struct deed *deed)
 {
     const struct action *action = at->actions < to->actions ? &history->actions[at->actions] : NULL;
     if (action && action->inputs <= at->inputs) {
@@ -57,7 +57,7 @@ static bool deed_next(const struct history *history, struct place *at, const str
         deed->events = action->shown.events;
         return true;
     }
-    if (at->inputs >= to->inputs || !tape_next(reader, &deed->heard))
+    if (at->inputs >= to->inputs || !input_log_next(reader, &deed->heard))
         return false;
     at->inputs++;
     deed->action = NULL;
@@ -83,7 +83,7 @@ static void act_again(struct world *world, const struct deed *deed)
 static void replay(const struct history *history, struct world *world, struct place from,
                    struct place to)
 {
-    struct tape_reader reader = tape_at(&history->tape, from.inputs);
+    struct input_log_reader reader = input_log_at(&history->tape, from.inputs);
     struct deed deed;
     while (deed_next(history, &from, &to, &reader, &deed)) {
         run_to(history, world, deed.time_ns, deed.events, UINT64_MAX);
@@ -124,7 +124,7 @@ void history_forget_ahead(struct history *history, const struct world *world)
     history->behind = false;
     history->action_count = history->done;
     history->reader.tape = NULL;
-    tape_cut(&history->tape, history->heard);
+    input_log_cut(&history->tape, history->heard);
     while (history->checkpoint_count > 1) {
         struct checkpoint *newest = history->checkpoints[history->checkpoint_count - 1];
         if (is_before(place_of(newest), here))
@@ -180,7 +180,7 @@ static struct place place_at(const struct history *history, uint64_t time_ns)
     while (place.actions < history->action_count &&
            history->actions[place.actions].shown.time_ns < time_ns)
         place.actions++;
-    place.inputs = tape_before(&history->tape, time_ns);
+    place.inputs = input_log_before(&history->tape, time_ns);
     return place;
 }
 
@@ -208,10 +208,10 @@ bool history_follow(struct history *history, struct world *world, uint64_t until
 {
     uint64_t last = budget ? world->events + budget : UINT64_MAX;
     if (!history->reader.tape)
-        history->reader = tape_at(&history->tape, history->heard);
+        history->reader = input_log_at(&history->tape, history->heard);
     while (history->behind) {
         struct place at = place_here(history, world);
-        struct tape_reader reader = history->reader;
+        struct input_log_reader reader = history->reader;
         struct deed deed = {.time_ns = history->tip.time_ns, .events = history->tip.events};
         bool acts = deed_next(history, &at, &history->tip, &reader, &deed);
         if (deed.time_ns > until_ns)
@@ -247,7 +247,7 @@ static bool prefix_copy(struct history *to, const struct history *from, struct p
 {
     to->checkpoints = malloc(from->checkpoint_count * sizeof *to->checkpoints);
     to->actions = malloc((here.actions + 1) * sizeof *to->actions);
-    if (!to->checkpoints || !to->actions || !tape_share(&to->tape, &from->tape, here.inputs))
+    if (!to->checkpoints || !to->actions || !input_log_share(&to->tape, &from->tape, here.inputs))
         return false;
     to->heard = here.inputs;
     to->checkpoint_limit = from->checkpoint_count;

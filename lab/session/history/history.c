@@ -98,7 +98,7 @@ void history_close(struct history *history)
         pool_drop(history->pool, history->checkpoints[i]);
     free(history->checkpoints);
     free(history->actions);
-    tape_clear(&history->tape);
+    input_log_clear(&history->tape);
     free(history);
 }
 
@@ -148,13 +148,13 @@ bool history_command(struct history *history, struct world *world, const struct 
     return true;
 }
 
-bool history_input(struct history *history, struct world *world, const struct guest_input *input,
-                   bool repeated, bool *done)
+bool history_input(struct history *history, struct world *world,
+                   const struct external_app_input *input, bool repeated, bool *done)
 {
-    struct tape_input kept = {world->now_ns, world->events, repeated, *input};
+    struct input_log_input kept = {world->now_ns, world->events, repeated, *input};
     history_forget_ahead(history, world);
     char *hidden = secrets_hide(&kept.input);
-    bool room = tape_put(&history->tape, &kept);
+    bool room = input_log_put(&history->tape, &kept);
     if (room) {
         *done = world_input(world, &kept.input);
         history->heard++;
@@ -165,12 +165,13 @@ bool history_input(struct history *history, struct world *world, const struct gu
     return room;
 }
 
-bool history_room(const struct history *history, const struct guest_input *input, uint32_t worlds)
+bool history_room(const struct history *history, const struct external_app_input *input,
+                  uint32_t worlds)
 {
-    return tape_room(history->tape.memory, input, worlds);
+    return input_log_room(history->tape.memory, input, worlds);
 }
 
-const struct tape *history_tape(const struct history *history, uint64_t *inputs)
+const struct input_log *history_tape(const struct history *history, uint64_t *inputs)
 {
     *inputs = history->heard;
     return &history->tape;
@@ -244,7 +245,7 @@ void history_join(struct history *history, struct history *after)
 {
     uint32_t before = history->action_count;
     uint64_t heard = history->tape.count;
-    if (!tape_join(&history->tape, &after->tape))
+    if (!input_log_join(&history->tape, &after->tape))
         abort(); /* a row of pointers */
     for (uint32_t i = 0; i < after->action_count; i++) {
         struct action *action = action_new(history);

@@ -15,7 +15,7 @@
 #include "sim/sim.h"
 
 struct history;
-struct tape;
+struct input_log;
 
 /* The memory of all histories of a session.  At any moment no more than budget_bytes are taken, but
  * that each history keeps its beginning. */
@@ -50,12 +50,13 @@ void history_log(struct history *history, struct world *world, const struct comm
  * in one order with the actions.  Passwords come into neither: stars stand for them.  `repeated`:
  * it is of a record.  False: there is no room for it, and it did not happen; *done: as world_input.
  */
-bool history_input(struct history *history, struct world *world, const struct guest_input *input,
-                   bool repeated, bool *done);
+bool history_input(struct history *history, struct world *world,
+                   const struct external_app_input *input, bool repeated, bool *done);
 /* Is there room for it in the tapes of so many worlds? */
-bool history_room(const struct history *history, const struct guest_input *input, uint32_t worlds);
+bool history_room(const struct history *history, const struct external_app_input *input,
+                  uint32_t worlds);
 /* The tape up to where the world stands: so many inputs of it. */
-const struct tape *history_tape(const struct history *history, uint64_t *inputs);
+const struct input_log *history_tape(const struct history *history, uint64_t *inputs);
 
 /* Runs a world forward like world_run, carrying due commands out through `due` and taking
  * checkpoints. `due` returns false to stop there (WORLD_DUE).  Verbs of the world that are due need

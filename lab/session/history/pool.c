@@ -24,7 +24,7 @@ struct history_pool {
     struct block *zeros; /* held by all checkpoints where the world holds nothing */
     struct history **histories;
     uint32_t history_count, history_limit;
-    struct tape_memory tapes;
+    struct input_log_memory tapes;
 };
 
 struct history_pool *history_pool_open(uint64_t budget_bytes)
@@ -33,7 +33,7 @@ struct history_pool *history_pool_open(uint64_t budget_bytes)
     if (!pool)
         return NULL;
     pool->max_budget_bytes = pool->budget_bytes = budget_bytes;
-    pool->tapes.most = TAPE_BYTES_MOST;
+    pool->tapes.most = INPUT_LOG_BYTES_MOST;
     pool->zeros = calloc(1, sizeof *pool->zeros);
     if (!pool->zeros) {
         free(pool);
@@ -67,7 +67,7 @@ uint64_t history_pool_peak(const struct history_pool *pool)
     return pool->peak_bytes;
 }
 
-struct tape_memory *pool_tapes(struct history_pool *pool)
+struct input_log_memory *pool_tapes(struct history_pool *pool)
 {
     return &pool->tapes;
 }

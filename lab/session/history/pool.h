@@ -33,7 +33,7 @@ struct checkpoint {
     uint64_t missed;   /* while thinning: events that a replay without it takes more */
 };
 
-struct tape_memory *pool_tapes(struct history_pool *pool);
+struct input_log_memory *pool_tapes(struct history_pool *pool);
 void pool_join(struct history_pool *pool, struct history *history);
 void pool_leave(struct history_pool *pool, struct history *history);
 struct history *pool_history(const struct history_pool *pool, uint32_t i); /* NULL at the end */

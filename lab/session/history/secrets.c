@@ -99,11 +99,12 @@ static bool may_have_password(struct string command)
     }
 }
 
-char *secrets_hide(struct guest_input *input)
+char *secrets_hide(struct external_app_input *input)
 {
     struct string command;
     const char *at = input->words;
-    if (input->kind != GUEST_SAYS || !string_next(&at, input->words + input->bytes, &command))
+    if (input->kind != EXTERNAL_APP_SAYS ||
+        !string_next(&at, input->words + input->bytes, &command))
         return NULL;
     if (!may_have_password(command))
         return NULL;

@@ -6,6 +6,6 @@
 
 /* Stars of the same length stand for them in what the app says.  Returns memory that holds the new
  * words, for free(); NULL: there was no password. */
-char *secrets_hide(struct guest_input *input);
+char *secrets_hide(struct external_app_input *input);
 
 #endif

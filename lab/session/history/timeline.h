@@ -37,13 +37,13 @@ struct history {
     uint32_t checkpoint_count, checkpoint_limit;
     struct action *actions;
     uint32_t action_count, action_limit;
-    uint32_t done;             /* of the actions: before the place at which the world stands */
-    struct tape tape;          /* what apps outside said */
-    uint64_t heard;            /* of it: before that place */
-    struct tape_reader reader; /* there, while what is ahead is followed; tape NULL: unknown */
-    bool keeps;                /* going back forgets nothing */
-    bool behind;               /* the world stands before the tip */
-    bool away;                 /* the world stands in another history */
+    uint32_t done;                  /* of the actions: before the place at which the world stands */
+    struct input_log tape;          /* what apps outside said */
+    uint64_t heard;                 /* of it: before that place */
+    struct input_log_reader reader; /* there, while what is ahead is followed; tape NULL: unknown */
+    bool keeps;                     /* going back forgets nothing */
+    bool behind;                    /* the world stands before the tip */
+    bool away;                      /* the world stands in another history */
     struct place tip, left;
     struct mark marks[MARKS_MAX];
     uint32_t mark_count;

@@ -11,7 +11,7 @@ static const char *const step_keywords[STEP_TYPES] = {
 #undef ROUTE_STEP
 };
 
-bool collision_is_part_name(const char *name)
+bool race_replay_is_part_name(const char *name)
 {
     const size_t length = strcspn(name, ".");
     return (length == 1 && name[1] == '.' && (name[0] == 'a' || name[0] == 'b')) ||
@@ -19,34 +19,35 @@ bool collision_is_part_name(const char *name)
 }
 
 /* A row without a step, such as an expired lease, is an event.  A gap in time has no name. */
-static const char *row_keyword(const struct collision_row *row)
+static const char *row_keyword(const struct race_replay_row *row)
 {
     if (row->step.type != STEP_ABSENT)
         return step_keywords[row->step.type];
-    return row->side == COLLISION_BETWEEN && row->tone == NOTE_PLAIN ? "" : EVENT_NAME;
+    return row->side == RACE_REPLAY_BETWEEN && row->tone == NOTE_PLAIN ? "" : EVENT_NAME;
 }
 
-void collision_part_name_append(struct text *to, const struct collision *collision, uint32_t row)
+void race_replay_part_name_append(struct text *to, const struct race_replay *collision,
+                                  uint32_t row)
 {
-    const struct collision_row *named = &collision->rows[row];
+    const struct race_replay_row *named = &collision->rows[row];
     const char *keyword = row_keyword(named);
     unsigned occurrence = 1;
     if (!keyword[0])
         return;
-    for (const struct collision_row *other = collision->rows; other < named; other++)
+    for (const struct race_replay_row *other = collision->rows; other < named; other++)
         occurrence += other->side == named->side && strcmp(row_keyword(other), keyword) == 0;
-    if (named->side != COLLISION_BETWEEN)
+    if (named->side != RACE_REPLAY_BETWEEN)
         text_printf(to, "%c.", 'a' + named->side);
     text_add(to, keyword);
     if (occurrence > 1)
         text_printf(to, ".%u", occurrence);
 }
 
-int collision_part_row(const struct collision *collision, const char *name)
+int race_replay_part_row(const struct race_replay *collision, const char *name)
 {
     for (uint32_t row = 0; row < collision->row_count; row++) {
         char found[NAME_BYTES] = "";
-        collision_part_name_append(&TEXT(found), collision, row);
+        race_replay_part_name_append(&TEXT(found), collision, row);
         if (found[0] && strcmp(found, name) == 0)
             return (int)row;
     }

@@ -17,8 +17,8 @@
 
 _Static_assert(ROUTE_LINES_MAX == ANOMALY_LINES_MAX, "Anomalies are counted for each line.");
 
-uint32_t collision_list(struct world *world, uint32_t route, enum anomaly_kind kind,
-                        struct anomaly pairs[ANOMALY_PAIRS_MAX])
+uint32_t race_replay_list(struct world *world, uint32_t route, enum anomaly_kind kind,
+                          struct anomaly pairs[ANOMALY_PAIRS_MAX])
 {
     /* A missing row or event can still arrive, so the tables are examined when somebody asks. */
     if (kind >= ANOMALY_ROW_WITHOUT_EVENT)
@@ -32,7 +32,7 @@ uint32_t collision_list(struct world *world, uint32_t route, enum anomaly_kind k
     return count;
 }
 
-enum anomaly_kind collision_first_kind(struct world *world, uint32_t route)
+enum anomaly_kind race_replay_first_kind(struct world *world, uint32_t route)
 {
     struct anomaly pairs[ANOMALY_PAIRS_MAX];
     enum anomaly_kind first = ANOMALY_KINDS;
@@ -40,7 +40,7 @@ enum anomaly_kind collision_first_kind(struct world *world, uint32_t route)
     for (enum anomaly_kind kind = 0; kind < ANOMALY_KINDS; kind++) {
         if (kind >= ANOMALY_ROW_WITHOUT_EVENT && first != ANOMALY_KINDS)
             break; /* These two may only be work in progress. */
-        if (collision_list(world, route, kind, pairs) != 0 && pairs[0].time_ns < first_ns) {
+        if (race_replay_list(world, route, kind, pairs) != 0 && pairs[0].time_ns < first_ns) {
             first = kind;
             first_ns = pairs[0].time_ns;
         }
@@ -48,7 +48,7 @@ enum anomaly_kind collision_first_kind(struct world *world, uint32_t route)
     return first;
 }
 
-enum anomaly_kind collision_kind_of_metric(const char *name)
+enum anomaly_kind race_replay_kind_of_metric(const char *name)
 {
     static const struct {
         const char *name;
@@ -73,7 +73,7 @@ enum anomaly_kind collision_kind_of_metric(const char *name)
 
 /* A delayed call arrives while a later attempt waits too, and is first taken for that attempt's.
  * The response shows whose it was. */
-void collision_callee_claim(struct collision_trace *trace, struct traced_run *run)
+void race_replay_callee_claim(struct race_replay_trace *trace, struct traced_run *run)
 {
     for (struct traced_run *callee = trace->runs + trace->run_count; --callee > run;) {
         struct traced_run *assumed = callee->caller;
@@ -97,7 +97,7 @@ static bool descends_from(const struct traced_run *run, const struct traced_run 
 
 /* If both sides are attempts of one request, each side has the run that took effect, and the runs
  * that called it.  A caller of both, which retried its call, is on A's side. */
-static void sides_assign(struct collision_trace *trace)
+static void sides_assign(struct race_replay_trace *trace)
 {
     const struct anomaly *pair = &trace->pair;
     const struct traced_run *a = NULL, *b = NULL;
@@ -122,19 +122,19 @@ static void sides_assign(struct collision_trace *trace)
 
     for (struct traced_run *run = trace->runs; run != end; run++)
         run->side = pair->a != pair->b || a == NULL ? run->origin.request != pair->a
-                    : descends_from(run, b)         ? COLLISION_B
-                    : descends_from(run, a)         ? COLLISION_A
+                    : descends_from(run, b)         ? RACE_REPLAY_B
+                    : descends_from(run, a)         ? RACE_REPLAY_A
                                                     : -1;
     for (uint32_t i = 0; i < trace->row_count; i++) {
         struct traced_row *row = &trace->rows[i];
         row->row.side = row->run != NULL && row->run->side >= 0
-                            ? (enum collision_side)row->run->side
-                            : COLLISION_BETWEEN;
+                            ? (enum race_replay_side)row->run->side
+                            : RACE_REPLAY_BETWEEN;
         row->hidden |= row->run != NULL && row->run->side < 0;
     }
 }
 
-static void bars_fill(struct collision_trace *trace, struct traced_row *row)
+static void bars_fill(struct race_replay_trace *trace, struct traced_row *row)
 {
     if (row->run != NULL)
         row->run->bar = row->row.bars[0];
@@ -147,7 +147,7 @@ static void bars_fill(struct collision_trace *trace, struct traced_row *row)
 }
 
 /* A trace that is too long keeps the rows around its last wrong one, and says what is left out. */
-static void rows_copy(struct collision_trace *trace, struct collision *collision)
+static void rows_copy(struct race_replay_trace *trace, struct race_replay *collision)
 {
     uint32_t count = 0, focus = 0;
     for (uint32_t i = 0; i < trace->row_count; i++) {
@@ -157,7 +157,7 @@ static void rows_copy(struct collision_trace *trace, struct collision *collision
         focus = trace->rows[i].row.wrong ? count : focus;
         trace->rows[count++] = trace->rows[i];
     }
-    const uint32_t shown = count <= COLLISION_ROWS_MAX ? count : COLLISION_ROWS_MAX - 1;
+    const uint32_t shown = count <= RACE_REPLAY_ROWS_MAX ? count : RACE_REPLAY_ROWS_MAX - 1;
     const uint32_t end = focus + 8 < shown ? shown : focus + 8 < count ? focus + 8 : count;
     collision->start_ns = trace->rows[end - shown].row.time_ns;
     for (uint32_t i = end - shown; i < end; i++) {
@@ -166,8 +166,8 @@ static void rows_copy(struct collision_trace *trace, struct collision *collision
     }
     if (shown == count)
         return;
-    struct collision_row *gap = &collision->rows[collision->row_count++];
-    *gap = (struct collision_row){.time_ns = gap[-1].time_ns, .side = COLLISION_BETWEEN};
+    struct race_replay_row *gap = &collision->rows[collision->row_count++];
+    *gap = (struct race_replay_row){.time_ns = gap[-1].time_ns, .side = RACE_REPLAY_BETWEEN};
     text_printf(&TEXT(gap->note),
                 tr(trace->language, "%u other rows are not shown", "나머지 %u줄은 생략했습니다"),
                 count - shown);
@@ -176,7 +176,7 @@ static void rows_copy(struct collision_trace *trace, struct collision *collision
 /* A message that a producer has buffered can also be lost to a fault after the request's end. */
 static void on_record(void *user, struct world *world, const struct record *record)
 {
-    struct collision_trace *trace = user;
+    struct race_replay_trace *trace = user;
     if ((!(trace_roles(record->what) & TRACE_IS_FAULT) && record->what != TRACE_RESUMED) ||
         trace->run_count == 0 || component_at(world, record->who)->kind == KIND_CLIENT)
         return;
@@ -188,7 +188,7 @@ static void on_record(void *user, struct world *world, const struct record *reco
         return;
     if (trace->stall != NULL && trace->stall->row.time_ns == record->time_ns)
         trace->stall->hidden = true; /* The `break` was a kill or a pause, which this row names. */
-    struct traced_row *row = collision_append(trace, NULL, record->time_ns);
+    struct traced_row *row = race_replay_append(trace, NULL, record->time_ns);
     struct text words = TEXT(row->row.fault.words);
     row->row.tone = NOTE_WAITS;
     text_add(&TEXT(row->row.fault.process), component_at(world, record->who)->name);
@@ -201,10 +201,11 @@ static void on_record(void *user, struct world *world, const struct record *reco
 }
 
 /* Returns false if memory is short. */
-static bool replay(const struct variant *variant, struct collision_trace *trace, uint64_t until_ns)
+static bool replay(const struct variant *variant, struct race_replay_trace *trace,
+                   uint64_t until_ns)
 {
     const struct anomaly *pair = &trace->pair;
-    struct request_watch watch = {pair->a, pair->b, collision_on_event, trace};
+    struct request_watch watch = {pair->a, pair->b, race_replay_on_event, trace};
     struct outside outside = {.listener = on_record, .user = trace, .watch = &watch};
     trace->run_count = trace->row_count = trace->writes = trace->late_faults = 0;
     trace->stall = NULL;
@@ -213,11 +214,11 @@ static bool replay(const struct variant *variant, struct collision_trace *trace,
                                   &outside);
 }
 
-bool collision_read(struct session *session, uint32_t variant, const struct anomaly *pair,
-                    const char *label, struct collision *collision)
+bool race_replay_read(struct session *session, uint32_t variant, const struct anomaly *pair,
+                      const char *label, struct race_replay *collision)
 {
     const struct variant *source = &session->variants[variant];
-    struct collision_trace *trace = calloc(1, sizeof *trace);
+    struct race_replay_trace *trace = calloc(1, sizeof *trace);
     if (trace == NULL)
         return false;
     trace->pair = *pair;
@@ -235,9 +236,9 @@ bool collision_read(struct session *session, uint32_t variant, const struct anom
         live |= trace->runs[i].live;
     if (done && live && !is_gauge)
         done = replay(source, trace, pair->time_ns + LONG_REPLAY_NS);
-    *collision = (struct collision){.kind = pair->kind};
+    *collision = (struct race_replay){.kind = pair->kind};
     sides_assign(trace);
-    collision_explain(trace, collision);
+    race_replay_explain(trace, collision);
     rows_copy(trace, collision);
     free(trace);
     return done;

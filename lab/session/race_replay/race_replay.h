@@ -1,9 +1,9 @@
 /*
  * Two requests that collided, side by side in time, with the shared state between them.
  *
- * The simulator keeps only the ids of the pair (sim/ledger/anomalies.h), so collision_read replays
- * the run with a watch on both.  The result is plain text and flags, which a screen can draw
- * without the world.  A replay can take as long as the run did, so callers keep the result.
+ * The simulator keeps only the ids of the pair (sim/ledger/anomalies.h), so race_replay_read
+ * replays the run with a watch on both.  The result is plain text and flags, which a screen can
+ * draw without the world.  A replay can take as long as the run did, so callers keep the result.
  */
 #ifndef LAB_SESSION_RACE_REPLAY_RACE_REPLAY_H
 #define LAB_SESSION_RACE_REPLAY_RACE_REPLAY_H
@@ -13,35 +13,35 @@
 #include "sim/ledger/anomalies.h"
 #include "sim/route/definition.h"
 
-#define COLLISION_ROWS_MAX 48
+#define RACE_REPLAY_ROWS_MAX 48
 
-enum collision_side { COLLISION_A, COLLISION_B, COLLISION_BETWEEN };
+enum race_replay_side { RACE_REPLAY_A, RACE_REPLAY_B, RACE_REPLAY_BETWEEN };
 /* The bar beside a request.  A side with several runs shows the greatest of their values. */
-enum collision_bar { BAR_ABSENT, BAR_RUNS, BAR_HOLDS_LOCK, BAR_WAITS };
-enum collision_tone { NOTE_PLAIN, NOTE_VALUE, NOTE_WAITS, NOTE_SUCCESS, NOTE_FAILURE };
+enum race_replay_bar { BAR_ABSENT, BAR_RUNS, BAR_HOLDS_LOCK, BAR_WAITS };
+enum race_replay_tone { NOTE_PLAIN, NOTE_VALUE, NOTE_WAITS, NOTE_SUCCESS, NOTE_FAILURE };
 /* A read points from the shared state to the row's side, and a write points the other way. */
-enum collision_arrow { ARROW_ABSENT, ARROW_READ, ARROW_WRITE };
+enum race_replay_arrow { ARROW_ABSENT, ARROW_READ, ARROW_WRITE };
 
 /* The step that a row shows.  A row without `code` has STEP_ABSENT. */
-struct collision_step {
+struct race_replay_step {
     enum step_type type;
     uint8_t variable_at, variable_bytes; /* The place of "n = " in `code`; 0 bytes without it. */
     uint8_t option_count;                /* The last words of `code` are this many options. */
 };
 
 /* One thing that one request did.  A row between them is a fault, a client's timeout or a gap. */
-struct collision_row {
+struct race_replay_row {
     uint64_t time_ns; /* Since the first row. */
-    enum collision_side side;
-    enum collision_bar bars[2];
-    enum collision_tone tone; /* Of the note. */
-    enum collision_arrow arrow;
+    enum race_replay_side side;
+    enum race_replay_bar bars[2];
+    enum race_replay_tone tone; /* Of the note. */
+    enum race_replay_arrow arrow;
     bool wrong;      /* The row is part of the anomaly, and is drawn in red. */
     char code[128];  /* The step with its operands, such as "update coupons 1 = 99", or "". */
     char note[160];  /* "100", "waits for A", "✓ committed" or "". */
     char shared[96]; /* The shared state at the arrow. */
     bool arrow_replaces_note; /* The arrow says all that matters about the value that was read. */
-    struct collision_step step;
+    struct race_replay_step step;
     struct route_command command; /* The step of `code`, as the program sends it. */
     struct {
         char process[NAME_BYTES]; /* The component that it struck, or "" if the row is no fault. */
@@ -49,7 +49,7 @@ struct collision_row {
     } fault;
 };
 
-struct collision {
+struct race_replay {
     enum anomaly_kind kind;
     uint64_t start_ns;
     bool is_retry; /* B is a second attempt of A's request. */
@@ -63,30 +63,31 @@ struct collision {
     char concept[128]; /* "This is a lost update." */
     char advice[240];
     uint32_t row_count;
-    struct collision_row rows[COLLISION_ROWS_MAX];
+    struct race_replay_row rows[RACE_REPLAY_ROWS_MAX];
 };
 
 /* Where no pair is found, show both texts, because some races leave no trace in the counters. */
-extern const struct words collision_none, collision_coverage;
+extern const struct words race_replay_none, race_replay_coverage;
 
 /* Lists the kept pairs of a kind that `route` counted, or that any route did if it is 0. */
-uint32_t collision_list(struct world *world, uint32_t route, enum anomaly_kind kind,
-                        struct anomaly pairs[ANOMALY_PAIRS_MAX]);
+uint32_t race_replay_list(struct world *world, uint32_t route, enum anomaly_kind kind,
+                          struct anomaly pairs[ANOMALY_PAIRS_MAX]);
 /* Returns the kind that occurred first, or ANOMALY_KINDS if none was detected. */
-enum anomaly_kind collision_first_kind(struct world *world, uint32_t route);
+enum anomaly_kind race_replay_first_kind(struct world *world, uint32_t route);
 /* Returns the kind that a metric such as "lost_updates" counts, or else ANOMALY_KINDS. */
-enum anomaly_kind collision_kind_of_metric(const char *name);
+enum anomaly_kind race_replay_kind_of_metric(const char *name);
 /* Replays a pair, in the session's language.  It has no rows if the history does not reach back to
  * the requests.  `label` names the shared row, or is NULL.  Returns false if memory is short. */
-bool collision_read(struct session *session, uint32_t variant, const struct anomaly *pair,
-                    const char *label, struct collision *collision);
+bool race_replay_read(struct session *session, uint32_t variant, const struct anomaly *pair,
+                      const char *label, struct race_replay *collision);
 
 /* A lesson's callout names a row as "a.unlock", as "b.select.2" for B's second select, or as
  * "event" for the first fault or timeout between the requests. */
-bool collision_is_part_name(const char *name);
+bool race_replay_is_part_name(const char *name);
 /* Appends the name of a row, or nothing if it has none. */
-void collision_part_name_append(struct text *to, const struct collision *collision, uint32_t row);
+void race_replay_part_name_append(struct text *to, const struct race_replay *collision,
+                                  uint32_t row);
 /* Returns the index of the row with this name, or -1. */
-int collision_part_row(const struct collision *collision, const char *name);
+int race_replay_part_row(const struct race_replay *collision, const char *name);
 
 #endif

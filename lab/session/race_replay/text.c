@@ -118,9 +118,9 @@ static const struct words gap_cause = {
      "여러 "
      "트랜잭션이 동시에 잡을 수 있고, 서로의 삽입을 막습니다."}};
 
-const struct words collision_none = {
+const struct words race_replay_none = {
     {"No collision has been detected so far.", "아직 감지된 충돌이 없습니다."}};
-const struct words collision_coverage = {
+const struct words race_replay_coverage = {
     {"The lab detects lost updates, duplicate writes and messages, stale reads from a cache or "
      "replica, overlapping locks, deadlocks, and a row or message that lacks its counterpart. It "
      "does not detect other check-then-act races or write skew, so check the outcomes and the "
@@ -136,7 +136,7 @@ const struct words collision_coverage = {
 static const struct {
     unsigned kinds;
     struct words cause;
-} rules[COLLISION_RULES] = {
+} rules[RACE_REPLAY_RULES] = {
     [RULE_LEASE_EXPIRED] = {RACES | 1u << ANOMALY_LOCK_OVERLAP,
                             {{"The lock's lease expired during the critical section, but the "
                               "request kept running without the lock.",
@@ -163,7 +163,7 @@ static const struct {
         {{"The route publishes inside a transaction, but a rollback cannot undo the publish.",
           "트랜잭션 안에서 메시지를 발행하지만, 롤백해도 발행한 메시지는 취소되지 않습니다."}}}};
 
-unsigned collision_rules(const struct route_definition *definition)
+unsigned race_replay_rules(const struct route_definition *definition)
 {
     unsigned matched = 0, transactions = 0;
     bool has_read = false;
@@ -183,8 +183,8 @@ unsigned collision_rules(const struct route_definition *definition)
 }
 
 /* Returns the side's last visible row with this arrow before `end`, or NULL. */
-static struct traced_row *row_before(struct collision_trace *trace, const struct traced_row *end,
-                                     enum collision_side side, enum collision_arrow arrow)
+static struct traced_row *row_before(struct race_replay_trace *trace, const struct traced_row *end,
+                                     enum race_replay_side side, enum race_replay_arrow arrow)
 {
     for (ptrdiff_t i = end != NULL ? end - trace->rows : (ptrdiff_t)trace->row_count; i-- > 0;)
         if (!trace->rows[i].hidden && trace->rows[i].row.side == side &&
@@ -194,42 +194,42 @@ static struct traced_row *row_before(struct collision_trace *trace, const struct
 }
 
 /* Returns the row at which the anomaly happened, or NULL if the trace does not have it. */
-static struct traced_row *wrong_row(struct collision_trace *trace)
+static struct traced_row *wrong_row(struct race_replay_trace *trace)
 {
     const uint32_t kind = trace->pair.kind;
     for (struct traced_row *row = trace->rows; row != trace->rows + trace->row_count; row++)
         if (!row->hidden && row->row.time_ns >= trace->pair.time_ns &&
             (kind == ANOMALY_DEADLOCK
-                 ? row->row.side == COLLISION_A && row->row.tone == NOTE_FAILURE
-                 : kind == ANOMALY_LOCK_OVERLAP && row->row.side == COLLISION_B &&
+                 ? row->row.side == RACE_REPLAY_A && row->row.tone == NOTE_FAILURE
+                 : kind == ANOMALY_LOCK_OVERLAP && row->row.side == RACE_REPLAY_B &&
                        row->row.arrow == ARROW_WRITE))
             return row;
     if (kind >= ANOMALY_ROW_WITHOUT_EVENT && trace->row_count != 0) {
         /* No step is wrong by itself, so the outcome follows the last one. */
         struct traced_row *outcome =
-            collision_append(trace, NULL, trace->rows[trace->row_count - 1].row.time_ns);
-        outcome->row.side = COLLISION_A;
+            race_replay_append(trace, NULL, trace->rows[trace->row_count - 1].row.time_ns);
+        outcome->row.side = RACE_REPLAY_A;
         return outcome;
     }
     if (kind == ANOMALY_DEADLOCK || kind == ANOMALY_LOCK_OVERLAP)
         return NULL;
-    struct traced_row *a = row_before(trace, NULL, COLLISION_A, ARROW_WRITE);
-    struct traced_row *b = row_before(trace, NULL, COLLISION_B, ARROW_WRITE);
+    struct traced_row *a = row_before(trace, NULL, RACE_REPLAY_A, ARROW_WRITE);
+    struct traced_row *b = row_before(trace, NULL, RACE_REPLAY_B, ARROW_WRITE);
     if (kind == ANOMALY_STALE_READ || b == NULL)
         return a;
     return a != NULL && a > b && anomaly_is_duplicate(kind) ? a : b;
 }
 
-static void lost_update_explain(struct collision_trace *trace, struct collision *collision,
+static void lost_update_explain(struct race_replay_trace *trace, struct race_replay *collision,
                                 const struct traced_row *overwrite, const char *item)
 {
-    struct traced_row *read = row_before(trace, overwrite, COLLISION_B, ARROW_READ);
-    const struct traced_row *write = row_before(trace, NULL, COLLISION_A, ARROW_WRITE);
+    struct traced_row *read = row_before(trace, overwrite, RACE_REPLAY_B, ARROW_READ);
+    const struct traced_row *write = row_before(trace, NULL, RACE_REPLAY_A, ARROW_WRITE);
     if (read == NULL)
         return;
     /* The value was still current if A had not yet sent its write. */
     for (const struct traced_row *row = trace->rows; row < read; row++)
-        read->row.wrong |= row->row.side == COLLISION_A &&
+        read->row.wrong |= row->row.side == RACE_REPLAY_A &&
                            (row->row.arrow == ARROW_WRITE || row->row.step.type == STEP_UPDATE);
     if (read->row.wrong) {
         read->row.tone = NOTE_FAILURE;
@@ -246,7 +246,7 @@ static void lost_update_explain(struct collision_trace *trace, struct collision 
 }
 
 /* Moves a row that was reported late to its time.  A run holds no lock after its lease's end. */
-static void rows_sort(struct collision_trace *trace)
+static void rows_sort(struct race_replay_trace *trace)
 {
     for (struct traced_row *next = trace->rows; next != trace->rows + trace->row_count; next++) {
         struct traced_row late = *next, *row = next;
@@ -263,17 +263,17 @@ static void rows_sort(struct collision_trace *trace)
 }
 
 /* The stale reader is a third request, which the watch does not include. */
-static void stale_read_append(struct collision_trace *trace)
+static void stale_read_append(struct race_replay_trace *trace)
 {
-    struct traced_row *read = row_before(trace, NULL, COLLISION_A, ARROW_READ);
+    struct traced_row *read = row_before(trace, NULL, RACE_REPLAY_A, ARROW_READ);
     if (trace->pair.a == trace->pair.at.request && read != NULL) {
         read->row.wrong = true;
         return;
     }
     if (trace->row_count == 0)
         return;
-    struct collision_row *row = &collision_append(trace, NULL, trace->pair.time_ns)->row;
-    row->side = COLLISION_BETWEEN;
+    struct race_replay_row *row = &race_replay_append(trace, NULL, trace->pair.time_ns)->row;
+    row->side = RACE_REPLAY_BETWEEN;
     row->wrong = true;
     row->tone = NOTE_FAILURE;
     text_printf(
@@ -288,7 +288,7 @@ static bool is_in_title(const struct traced_run *run)
 }
 
 /* Does the side's title already name this run's process?  Its first run is always named. */
-static bool process_is_named(const struct collision_trace *trace, const struct traced_run *run)
+static bool process_is_named(const struct race_replay_trace *trace, const struct traced_run *run)
 {
     bool is_first = true;
     for (const struct traced_run *earlier = trace->runs; earlier != run; earlier++) {
@@ -302,7 +302,7 @@ static bool process_is_named(const struct collision_trace *trace, const struct t
 }
 
 /* Returns a bit for each rule that the code of a visible run matches. */
-static unsigned sides_describe(const struct collision_trace *trace, struct collision *collision)
+static unsigned sides_describe(const struct race_replay_trace *trace, struct race_replay *collision)
 {
     unsigned matched = 0;
     for (const struct traced_run *run = trace->runs; run != trace->runs + trace->run_count; run++) {
@@ -314,7 +314,7 @@ static unsigned sides_describe(const struct collision_trace *trace, struct colli
                         run->process);
         if (run->side < 0 || collision->sides[run->side].title[0] != 0)
             continue;
-        const bool is_retry = run->side == COLLISION_B && trace->pair.a == trace->pair.b;
+        const bool is_retry = run->side == RACE_REPLAY_B && trace->pair.a == trace->pair.b;
         collision->is_retry |= is_retry;
         text_printf(&TEXT(collision->sides[run->side].title),
                     is_retry ? tr(trace->language, "%c: request %u again", "%c: 요청 %u 재시도")
@@ -325,7 +325,7 @@ static unsigned sides_describe(const struct collision_trace *trace, struct colli
     return matched;
 }
 
-void collision_explain(struct collision_trace *trace, struct collision *collision)
+void race_replay_explain(struct race_replay_trace *trace, struct race_replay *collision)
 {
     const struct anomaly *pair = &trace->pair;
     const enum language language = trace->language;
@@ -347,7 +347,7 @@ void collision_explain(struct collision_trace *trace, struct collision *collisio
     if (pair->is_gap)
         text_add(&TEXT(collision->cause), gap_cause.in[language]);
     const unsigned matched = sides_describe(trace, collision);
-    for (unsigned i = 0; i < COLLISION_RULES && collision->cause[0] == 0; i++)
+    for (unsigned i = 0; i < RACE_REPLAY_RULES && collision->cause[0] == 0; i++)
         if ((matched >> i & 1) && (rules[i].kinds >> pair->kind & 1))
             text_add(&TEXT(collision->cause), rules[i].cause.in[language]);
     struct traced_row *wrong = wrong_row(trace);

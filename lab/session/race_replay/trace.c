@@ -8,7 +8,7 @@
 #include "sim/route/route.h"
 #include "sim/sql/table.h"
 
-static enum collision_bar bar_of(const struct traced_run *run)
+static enum race_replay_bar bar_of(const struct traced_run *run)
 {
     return !run->live   ? BAR_ABSENT
            : run->waits ? BAR_WAITS
@@ -16,8 +16,8 @@ static enum collision_bar bar_of(const struct traced_run *run)
                         : BAR_RUNS;
 }
 
-struct traced_row *collision_append(struct collision_trace *trace, struct traced_run *run,
-                                    uint64_t time_ns)
+struct traced_row *race_replay_append(struct race_replay_trace *trace, struct traced_run *run,
+                                      uint64_t time_ns)
 {
     struct traced_row *row = &trace->rows[trace->row_count];
     trace->row_count += trace->row_count < TRACED_ROWS_MAX;
@@ -26,13 +26,13 @@ struct traced_row *collision_append(struct collision_trace *trace, struct traced
     return row;
 }
 
-static struct text note_begin(struct traced_row *row, enum collision_tone tone)
+static struct text note_begin(struct traced_row *row, enum race_replay_tone tone)
 {
     row->row.tone = tone;
     return TEXT(row->row.note);
 }
 
-static void note_set(struct traced_row *row, enum collision_tone tone, const char *note)
+static void note_set(struct traced_row *row, enum race_replay_tone tone, const char *note)
 {
     struct text text = note_begin(row, tone);
     text_add(&text, note);
@@ -41,7 +41,7 @@ static void note_set(struct traced_row *row, enum collision_tone tone, const cha
 /* --- Runs ------------------------------------------------------------------------------------- */
 
 /* An event without a run's number belongs to the request's latest run. */
-static struct traced_run *run_find(struct collision_trace *trace, struct origin origin)
+static struct traced_run *run_find(struct race_replay_trace *trace, struct origin origin)
 {
     for (uint32_t i = trace->run_count; i-- > 0;)
         if (trace->runs[i].origin.request == origin.request &&
@@ -52,7 +52,7 @@ static struct traced_run *run_find(struct collision_trace *trace, struct origin 
 
 /* A worker inherits the id of a message's publisher, but its runs matter only if they can use the
  * shared state.  Otherwise a relay's batch would bury the collision. */
-static bool is_bystander(struct collision_trace *trace, const struct world *world,
+static bool is_bystander(struct race_replay_trace *trace, const struct world *world,
                          const struct request_event *event)
 {
     const struct route_definition *definition = route_definition_at(world, event->definition);
@@ -68,17 +68,17 @@ static bool is_bystander(struct collision_trace *trace, const struct world *worl
     return !matters;
 }
 
-static struct traced_run *run_add(struct collision_trace *trace, const struct world *world,
+static struct traced_run *run_add(struct race_replay_trace *trace, const struct world *world,
                                   const struct request_event *event)
 {
     if (trace->run_count == TRACED_RUNS_MAX || event->definition == 0 ||
         is_bystander(trace, world, event))
         return NULL;
     struct traced_run *run = &trace->runs[trace->run_count++];
-    *run =
-        (struct traced_run){.origin = event->origin,
-                            .rules = collision_rules(route_definition_at(world, event->definition)),
-                            .live = true};
+    *run = (struct traced_run){.origin = event->origin,
+                               .rules =
+                                   race_replay_rules(route_definition_at(world, event->definition)),
+                               .live = true};
     text_add(&TEXT(run->process), component_at(world, event->process)->name);
     /* HTTP carries only the id, so the caller is taken to be the latest run that awaits a callee.
      */
@@ -123,7 +123,7 @@ static void item_add(struct text *text, const struct world *world, const struct 
 }
 
 /* Does the step use the row, key, lock or message that the anomaly is about? */
-static bool is_shared(const struct collision_trace *trace, const struct world *world,
+static bool is_shared(const struct race_replay_trace *trace, const struct world *world,
                       const struct traced_run *run, const struct route_step *step)
 {
     const struct anomaly *pair = &trace->pair;
@@ -157,7 +157,7 @@ static bool finds_no_row(const struct route_step *step, const struct request_eve
 }
 
 /* Describes what a step reads or writes.  `result` is NULL until the step has ended. */
-static void shared_add(struct text *text, const struct collision_trace *trace,
+static void shared_add(struct text *text, const struct race_replay_trace *trace,
                        const struct world *world, const struct traced_run *run,
                        const struct route_step *step, const struct request_event *result)
 {
@@ -194,7 +194,7 @@ static void shared_add(struct text *text, const struct collision_trace *trace,
     }
 }
 
-static void write_commit(struct collision_trace *trace, struct traced_run *run,
+static void write_commit(struct race_replay_trace *trace, struct traced_run *run,
                          struct traced_row *row)
 {
     if (!run->has_write)
@@ -216,7 +216,7 @@ static bool uses_row_value(const struct route_expression *value)
 }
 
 /* Prints the step into the row, together with the facts that a screen needs to shorten it. */
-static void code_write(struct collision_row *row, const struct collision_trace *trace,
+static void code_write(struct race_replay_row *row, const struct race_replay_trace *trace,
                        const struct world *world, const struct traced_run *run,
                        const struct request_event *event, const struct route_step *step)
 {
@@ -229,7 +229,7 @@ static void code_write(struct collision_row *row, const struct collision_trace *
     /* A step without a prefix runs in its side's first process. */
     if (run->caller != NULL || first->origin.route != run->origin.route)
         text_printf(&code, "%s: ", run->process);
-    row->step = (struct collision_step){.type = step->type, .variable_at = (uint8_t)code.used};
+    row->step = (struct race_replay_step){.type = step->type, .variable_at = (uint8_t)code.used};
     if (variable != 0 && !(event->flags & REQUEST_EVENT_CAUGHT))
         text_printf(&code, "%s = ", name_text(world, definition->variables[variable - 1]));
     row->step.variable_bytes = (uint8_t)(code.used - row->step.variable_at);
@@ -239,7 +239,7 @@ static void code_write(struct collision_row *row, const struct collision_trace *
         row->step.option_count += step_has(step, i);
 }
 
-static void step_started(struct collision_trace *trace, const struct world *world,
+static void step_started(struct race_replay_trace *trace, const struct world *world,
                          struct traced_run *run, const struct request_event *event,
                          struct route_step step)
 {
@@ -259,7 +259,7 @@ static void step_started(struct collision_trace *trace, const struct world *worl
     if (run->operands & REQUEST_EVENT_HAS_VALUE)
         step.value =
             (struct route_expression){.left = {.number = event->value, .type = TERM_NUMBER}};
-    struct traced_row *row = run->step = collision_append(trace, run, world->now_ns);
+    struct traced_row *row = run->step = race_replay_append(trace, run, world->now_ns);
     code_write(&row->row, trace, world, run, event, &step);
     row->hidden = event->origin.iteration != 0 && !is_shared(trace, world, run, &step);
     if (step.type == STEP_PUBLISH && trace->pair.kind == ANOMALY_DUPLICATE_ROW &&
@@ -275,7 +275,7 @@ static bool step_is_long(const struct traced_run *run, const struct route_step *
 }
 
 /* Returns the row for the end of the step in progress. */
-static struct traced_row *step_end(struct collision_trace *trace, const struct world *world,
+static struct traced_row *step_end(struct race_replay_trace *trace, const struct world *world,
                                    struct traced_run *run, const struct route_step *step)
 {
     struct traced_row *start = run->step;
@@ -286,7 +286,7 @@ static struct traced_row *step_end(struct collision_trace *trace, const struct w
         trace->row_count--; /* A long loop must not use up the rows. */
         return &trace->rows[TRACED_ROWS_MAX];
     }
-    struct traced_row *row = collision_append(trace, run, world->now_ns);
+    struct traced_row *row = race_replay_append(trace, run, world->now_ns);
     row->hidden = start->hidden;
     if (row != start && (!is_long || (step->type != STEP_COMMIT && step->type != STEP_LOCK))) {
         memcpy(row->row.code, start->row.code, sizeof row->row.code);
@@ -297,7 +297,7 @@ static struct traced_row *step_end(struct collision_trace *trace, const struct w
     return row;
 }
 
-static void commit_done(struct collision_trace *trace, struct traced_run *run,
+static void commit_done(struct race_replay_trace *trace, struct traced_run *run,
                         struct traced_row *row)
 {
     const bool rolls_back = (run->operands & REQUEST_EVENT_ROLLBACK) != 0;
@@ -310,7 +310,7 @@ static void commit_done(struct collision_trace *trace, struct traced_run *run,
 }
 
 /* A change to a row in a transaction reaches the shared state only with the commit. */
-static void shared_used(struct collision_trace *trace, const struct world *world,
+static void shared_used(struct race_replay_trace *trace, const struct world *world,
                         struct traced_run *run, const struct request_event *event,
                         const struct route_step *step, struct traced_row *row)
 {
@@ -330,7 +330,7 @@ static void shared_used(struct collision_trace *trace, const struct world *world
         write_commit(trace, run, row);
 }
 
-static void step_done(struct collision_trace *trace, const struct world *world,
+static void step_done(struct race_replay_trace *trace, const struct world *world,
                       struct traced_run *run, const struct request_event *event,
                       const struct route_step *step)
 {
@@ -346,7 +346,7 @@ static void step_done(struct collision_trace *trace, const struct world *world,
     run->locks += step->type == STEP_LOCK;
     run->wrote |= step_is_sql(step) && step->type != STEP_SELECT && !is_void;
     if (step->type == STEP_CALL && run->callee == NULL)
-        collision_callee_claim(trace, run);
+        race_replay_callee_claim(trace, run);
     struct traced_row *row = step_end(trace, world, run, step);
     if (step->type == STEP_INSERT && has_value) { /* The key may be from AUTO_INCREMENT. */
         run->operands |= REQUEST_EVENT_HAS_KEY;
@@ -374,7 +374,7 @@ static void step_done(struct collision_trace *trace, const struct world *world,
         shared_used(trace, world, run, event, step, row);
 }
 
-static void step_waits(struct collision_trace *trace, const struct world *world,
+static void step_waits(struct race_replay_trace *trace, const struct world *world,
                        struct traced_run *run, const struct request_event *event)
 {
     const enum language language = trace->language;
@@ -399,10 +399,10 @@ static void step_waits(struct collision_trace *trace, const struct world *world,
 }
 
 /* A write can take effect although its run saw an error or died. */
-static void write_unconfirmed(struct collision_trace *trace, const struct world *world,
+static void write_unconfirmed(struct race_replay_trace *trace, const struct world *world,
                               struct traced_run *run)
 {
-    struct traced_row *row = collision_append(trace, run, world->now_ns);
+    struct traced_row *row = race_replay_append(trace, run, world->now_ns);
     note_set(row, NOTE_PLAIN,
              tr(trace->language, "applied without a response", "응답 없이 반영됨"));
     run->applied = false;
@@ -410,7 +410,7 @@ static void write_unconfirmed(struct collision_trace *trace, const struct world 
 }
 
 /* A pipeline starts all its commands at once, and reports only the end of the last one. */
-static void command_pipelined(struct collision_trace *trace, const struct world *world,
+static void command_pipelined(struct race_replay_trace *trace, const struct world *world,
                               struct traced_run *run, const struct route_step *step)
 {
     struct traced_row *row = step_end(trace, world, run, step);
@@ -418,7 +418,7 @@ static void command_pipelined(struct collision_trace *trace, const struct world 
         shared_used(trace, world, run, NULL, step, row);
 }
 
-static void step_event(struct collision_trace *trace, const struct world *world,
+static void step_event(struct race_replay_trace *trace, const struct world *world,
                        struct traced_run *run, const struct request_event *event)
 {
     const struct route_line *line =
@@ -446,7 +446,7 @@ static void step_event(struct collision_trace *trace, const struct world *world,
 }
 
 /* The runs for the other messages of a batch would bury the collision and use up the slots. */
-static void run_drop(struct collision_trace *trace, struct traced_run *run)
+static void run_drop(struct race_replay_trace *trace, struct traced_run *run)
 {
     for (struct traced_row *row = trace->rows; row != trace->rows + trace->row_count; row++)
         if (row->run == run)
@@ -456,10 +456,10 @@ static void run_drop(struct collision_trace *trace, struct traced_run *run)
     trace->run_count -= run + 1 == trace->runs + trace->run_count;
 }
 
-static void run_ended(struct collision_trace *trace, const struct world *world,
+static void run_ended(struct race_replay_trace *trace, const struct world *world,
                       struct traced_run *run, const struct request_event *event)
 {
-    struct traced_row *row = collision_append(trace, run, world->now_ns);
+    struct traced_row *row = race_replay_append(trace, run, world->now_ns);
     note_set(row, NOTE_FAILURE, tr(trace->language, "× the process died", "× 프로세스 종료"));
     row->hidden = event->name != NULL;
     row->after = BAR_ABSENT;
@@ -472,7 +472,7 @@ static void run_ended(struct collision_trace *trace, const struct world *world,
         run_drop(trace, run);
 }
 
-static void write_applied(struct collision_trace *trace, const struct world *world,
+static void write_applied(struct race_replay_trace *trace, const struct world *world,
                           struct traced_run *run, struct origin origin)
 {
     const struct anomaly *pair = &trace->pair;
@@ -484,12 +484,12 @@ static void write_applied(struct collision_trace *trace, const struct world *wor
         write_unconfirmed(trace, world, run);
 }
 
-void collision_on_event(void *user, const struct world *world, const struct request_event *event)
+void race_replay_on_event(void *user, const struct world *world, const struct request_event *event)
 {
-    struct collision_trace *trace = user;
+    struct race_replay_trace *trace = user;
     struct traced_run *run = run_find(trace, event->origin);
     if (event->kind == REQUEST_ATTEMPT_ENDED && event->value != 0) {
-        struct text note = note_begin(collision_append(trace, NULL, world->now_ns), NOTE_WAITS);
+        struct text note = note_begin(race_replay_append(trace, NULL, world->now_ns), NOTE_WAITS);
         text_printf(&note,
                     event->value == REFUSED_TIMED_OUT
                         ? tr(trace->language, "%s: request %u timed out", "%s: 요청 %u 타임아웃")
@@ -507,7 +507,7 @@ void collision_on_event(void *user, const struct world *world, const struct requ
         run->rules |= 1u << RULE_LEASE_EXPIRED;
         run->locks -= run->locks != 0;
         /* Redis removes the key some time after the lease has ended, which is in `value`. */
-        note_set(collision_append(trace, run, (uint64_t)event->value), NOTE_FAILURE,
+        note_set(race_replay_append(trace, run, (uint64_t)event->value), NOTE_FAILURE,
                  tr(trace->language, "× the lease expires", "× 락 TTL 만료"));
     } else if (event->kind >= REQUEST_WAITS_FOR_LOCK) {
         step_waits(trace, world, run, event);

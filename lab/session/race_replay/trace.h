@@ -8,13 +8,13 @@
 #define TRACED_ROWS_MAX 2048
 
 /* The causes that the explanation knows, in the order in which it prefers them. */
-enum collision_rule {
+enum race_replay_rule {
     RULE_LEASE_EXPIRED,
     RULE_UNLOCK_BEFORE_COMMIT,
     RULE_READ_BEFORE_LOCK,
     RULE_DELETE_IN_TRANSACTION,
     RULE_PUBLISH_IN_TRANSACTION,
-    COLLISION_RULES
+    RACE_REPLAY_RULES
 };
 
 struct traced_run {
@@ -29,22 +29,22 @@ struct traced_run {
     unsigned locks, transactions;
     bool live, calls, waits;
     bool serializable, syncs, wrote; /* These describe its transaction. */
-    bool applied;           /* A database or store has taken the write of the current step. */
-    bool affected;          /* The run has changed the shared state. */
-    bool has_write;         /* It has a change of the shared state that is not committed yet, */
-    char write[96];         /* which looks like this. */
-    enum collision_bar bar; /* While the rows are laid out. */
-    int side;               /* enum collision_side, or -1 if the run is not shown. */
+    bool applied;             /* A database or store has taken the write of the current step. */
+    bool affected;            /* The run has changed the shared state. */
+    bool has_write;           /* It has a change of the shared state that is not committed yet, */
+    char write[96];           /* which looks like this. */
+    enum race_replay_bar bar; /* While the rows are laid out. */
+    int side;                 /* enum race_replay_side, or -1 if the run is not shown. */
 };
 
 struct traced_row {
-    struct collision_row row;
-    struct traced_run *run;   /* NULL for a row between the requests. */
-    enum collision_bar after; /* row.bars[0] has the run's bar in the row itself. */
+    struct race_replay_row row;
+    struct traced_run *run;     /* NULL for a row between the requests. */
+    enum race_replay_bar after; /* row.bars[0] has the run's bar in the row itself. */
     bool hidden;
 };
 
-struct collision_trace {
+struct race_replay_trace {
     struct anomaly pair;
     enum language language;
     const char *label; /* Of the shared row, or NULL. */
@@ -57,17 +57,17 @@ struct collision_trace {
 };
 
 /* This is the listener of the replay, whose `user` is the trace. */
-void collision_on_event(void *user, const struct world *world, const struct request_event *event);
+void race_replay_on_event(void *user, const struct world *world, const struct request_event *event);
 /* Appends a row at the given time.  `run` is NULL for a row between the requests. */
-struct traced_row *collision_append(struct collision_trace *trace, struct traced_run *run,
-                                    uint64_t time_ns);
+struct traced_row *race_replay_append(struct race_replay_trace *trace, struct traced_run *run,
+                                      uint64_t time_ns);
 /* Finds the callee of a run whose call has just succeeded without a known one. */
-void collision_callee_claim(struct collision_trace *trace, struct traced_run *run);
+void race_replay_callee_claim(struct race_replay_trace *trace, struct traced_run *run);
 struct route_definition;
 /* Returns a bit for each rule that the code matches. */
-unsigned collision_rules(const struct route_definition *definition);
+unsigned race_replay_rules(const struct route_definition *definition);
 /* Marks the rows of the anomaly, and writes the titles and the explanation. */
-void collision_explain(struct collision_trace *trace, struct collision *collision);
+void race_replay_explain(struct race_replay_trace *trace, struct race_replay *collision);
 
 static inline bool anomaly_is_duplicate(uint32_t kind)
 {

@@ -24,7 +24,7 @@ static void speech_add(struct speeches *speeches, const struct world *world,
     speeches->count++;
     speech->name = name;
     speech->world = world;
-    speech->reader = tape_at(history_tape(history, &speech->count), 0);
+    speech->reader = input_log_at(history_tape(history, &speech->count), 0);
 }
 
 void speeches_open(const struct session *session, struct speeches *speeches)
@@ -39,12 +39,12 @@ void speeches_open(const struct session *session, struct speeches *speeches)
 
 void speeches_count(const struct speeches *speeches, uint64_t *requests, uint64_t *values)
 {
-    struct tape_input input;
+    struct input_log_input input;
     *requests = *values = 0;
     for (uint32_t i = 0; i < speeches->count; i++) {
-        struct tape_reader reader = speeches->speech[i].reader;
-        while (reader.number < speeches->speech[i].count && tape_next(&reader, &input)) {
-            *requests += input.input.kind == GUEST_SAYS;
+        struct input_log_reader reader = speeches->speech[i].reader;
+        while (reader.number < speeches->speech[i].count && input_log_next(&reader, &input)) {
+            *requests += input.input.kind == EXTERNAL_APP_SAYS;
             *values += values_count(&input.input);
         }
     }
@@ -121,7 +121,7 @@ static size_t letter_put(struct command *command, const char *at, size_t left)
 }
 
 static void words_put(struct speeches *speeches, struct command *command,
-                      const struct guest_input *input)
+                      const struct external_app_input *input)
 {
     const char *at = input->words, *end = at + input->bytes;
     struct string word;
@@ -147,9 +147,9 @@ static void words_put(struct speeches *speeches, struct command *command,
 }
 
 static void request_write(struct speeches *speeches, struct command *command,
-                          const struct guest_input *input)
+                          const struct external_app_input *input)
 {
-    struct guest_input shown = *input;
+    struct external_app_input shown = *input;
     char *hidden = speeches->hide ? values_hide(speeches->hide, &shown) : NULL;
     bool typed = heard_wire_bytes(input->words, input->bytes) != input->wire_bytes;
     word_put(command, typed ? "inline" : "says");
@@ -160,14 +160,15 @@ static void request_write(struct speeches *speeches, struct command *command,
 }
 
 static void input_write(struct speeches *speeches, const struct speech *speech,
-                        const struct tape_input *heard)
+                        const struct input_log_input *heard)
 {
     static const char *const kinds[] = {
-        [GUEST_SERVES] = "serves", [GUEST_DATE] = "date",     [GUEST_OPENS] = "opens",
-        [GUEST_READS] = "reads",   [GUEST_WRITES] = "writes", [GUEST_RESTS] = "rests",
-        [GUEST_CLOSES] = "closes", [GUEST_LEAVES] = "leaves", [GUEST_PROBES] = "probes",
-        [GUEST_PIPES] = "pipes"};
-    const struct guest_input *input = &heard->input;
+        [EXTERNAL_APP_SERVES] = "serves", [EXTERNAL_APP_DATE] = "date",
+        [EXTERNAL_APP_OPENS] = "opens",   [EXTERNAL_APP_READS] = "reads",
+        [EXTERNAL_APP_WRITES] = "writes", [EXTERNAL_APP_RESTS] = "rests",
+        [EXTERNAL_APP_CLOSES] = "closes", [EXTERNAL_APP_LEAVES] = "leaves",
+        [EXTERNAL_APP_PROBES] = "probes", [EXTERNAL_APP_PIPES] = "pipes"};
+    const struct external_app_input *input = &heard->input;
     struct command command = {.count = 0};
     word_put(&command, "heard");
     number_put(&command, heard->time_ns, UNIT_DURATION);
@@ -177,17 +178,17 @@ static void input_write(struct speeches *speeches, const struct speech *speech,
         command.bytes[command.used - 1] = ':';
         word_end(&command);
     }
-    if (input->kind != GUEST_SERVES && input->kind != GUEST_DATE)
+    if (input->kind != EXTERNAL_APP_SERVES && input->kind != EXTERNAL_APP_DATE)
         number_put(&command, input->number, UNIT_COUNT);
-    if (input->kind == GUEST_SAYS)
+    if (input->kind == EXTERNAL_APP_SAYS)
         request_write(speeches, &command, input);
     else
         word_put(&command, kinds[input->kind]);
-    if (input->kind == GUEST_DATE)
+    if (input->kind == EXTERNAL_APP_DATE)
         number_put(&command, input->date_ms, UNIT_COUNT);
-    if (input->kind == GUEST_SERVES || input->kind == GUEST_OPENS)
+    if (input->kind == EXTERNAL_APP_SERVES || input->kind == EXTERNAL_APP_OPENS)
         word_put(&command, component_at(speech->world, input->to)->name);
-    if (input->kind == GUEST_SERVES)
+    if (input->kind == EXTERNAL_APP_SERVES)
         number_put(&command, input->port, UNIT_COUNT);
     line_end(speeches, &command);
 }
@@ -196,11 +197,11 @@ void speeches_write(struct speeches *speeches, const char *name, uint64_t until)
 {
     for (uint32_t i = 0; i < speeches->count; i++) {
         struct speech *speech = &speeches->speech[i];
-        struct tape_input heard;
+        struct input_log_input heard;
         if (name && strcmp(speech->name, name) != 0)
             continue;
         while (speech->reader.number < until && speech->reader.number < speech->count &&
-               tape_next(&speech->reader, &heard))
+               input_log_next(&speech->reader, &heard))
             input_write(speeches, speech, &heard);
     }
 }

@@ -9,7 +9,7 @@
 struct speech {
     const char *name;
     const struct world *world;
-    struct tape_reader reader; /* behind what is written */
+    struct input_log_reader reader; /* behind what is written */
     uint64_t count;
 };
 

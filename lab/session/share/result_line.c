@@ -71,7 +71,7 @@ static void cell_add(struct text *to, const char *words)
     text_add(to, to->used == before ? "- |" : " |");
 }
 
-void link_line_add(struct text *to, const struct link_line *line, enum language language)
+void result_line_add(struct text *to, const struct result_line *line, enum language language)
 {
     size_t from = to->used;
     text_add(to, marks[line->kind][language == LANGUAGE_KO]);
@@ -116,7 +116,7 @@ static const char *check_end(const char *begin, const char *bar)
     return at;
 }
 
-static bool cells_read(const char *const *bars, unsigned count, struct link_line *line)
+static bool cells_read(const char *const *bars, unsigned count, struct result_line *line)
 {
     char seed[32], version[sizeof line->version + 1], *end;
     cell_read(TEXT(line->subject), bars, 2);
@@ -131,7 +131,7 @@ static bool cells_read(const char *const *bars, unsigned count, struct link_line
     return !*end;
 }
 
-const char *link_line_next(const char **at, struct link_line *line)
+const char *result_line_next(const char **at, struct result_line *line)
 {
     const char *begin = *at, *bars[CELLS_MOST - 1], *end = NULL;
     enum line_kind next;
@@ -160,13 +160,13 @@ const char *link_line_next(const char **at, struct link_line *line)
 
 char *link_lines_joined(const char *bytes, size_t count)
 {
-    struct link_line line;
+    struct result_line line;
     char *copy = calloc(count + 1, 1);
     const char *at = copy;
     if (!copy)
         return NULL;
     memcpy(copy, bytes, count);
-    for (const char *begin; (begin = link_line_next(&at, &line)) != NULL;)
+    for (const char *begin; (begin = result_line_next(&at, &line)) != NULL;)
         for (char *c = copy + (begin - copy); line.whole && c < at; c++)
             if (*c == '\r' || *c == '\n')
                 *c = ' ';
@@ -176,8 +176,8 @@ char *link_lines_joined(const char *bytes, size_t count)
     return NULL;
 }
 
-bool link_line_fits(const struct link_line *line, enum line_kind kind, const char *subject,
-                    uint64_t seed, enum language language, struct text *why)
+bool result_line_fits(const struct result_line *line, enum line_kind kind, const char *subject,
+                      uint64_t seed, enum language language, struct text *why)
 {
     enum { BROKEN, VERSION, SUBJECT, SEED, FITS };
     static const char *const words[FITS][2] = {

@@ -19,7 +19,7 @@
 
 enum line_kind { LINE_GUESS, LINE_NIGHT };
 
-struct link_line {
+struct result_line {
     enum line_kind kind;
     bool whole; /* false: cut or damaged; only `kind`, and perhaps `name`, are known */
     char name[LINE_NAME_BYTES];
@@ -30,16 +30,16 @@ struct link_line {
 };
 
 /* With this lab's version.  A bar or a control character in a cell becomes a blank. */
-void link_line_add(struct text *to, const struct link_line *line, enum language language);
+void result_line_add(struct text *to, const struct result_line *line, enum language language);
 /* The next line from *at on, which moves behind it.  Returns where it begins; NULL: none is left.
  */
-const char *link_line_next(const char **at, struct link_line *line);
+const char *result_line_next(const char **at, struct result_line *line);
 /* A copy of pasted bytes in which such lines are not wrapped, as the mouse selects them.  The
  * caller frees.  NULL: they hold no such line. */
 char *link_lines_joined(const char *bytes, size_t count);
 /* Is it a whole line of this version, kind, subject and seed?  Else adds the sentence that says
  * what is otherwise. */
-bool link_line_fits(const struct link_line *line, enum line_kind kind, const char *subject,
-                    uint64_t seed, enum language language, struct text *why);
+bool result_line_fits(const struct result_line *line, enum line_kind kind, const char *subject,
+                      uint64_t seed, enum language language, struct text *why);
 
 #endif

@@ -33,11 +33,11 @@ static const char *words_of(struct string command)
     return command_find(command) ? "" : "(v";
 }
 
-static struct walk walk_begin(const struct guest_input *input)
+static struct walk walk_begin(const struct external_app_input *input)
 {
     const struct walk none = {.words = "", .next = ""};
     struct string command;
-    if (input->kind != GUEST_SAYS)
+    if (input->kind != EXTERNAL_APP_SAYS)
         return none;
     struct walk walk = {.at = input->words, .end = input->words + input->bytes};
     if (!string_next(&walk.at, walk.end, &command))
@@ -84,7 +84,7 @@ static bool walk_next(struct walk *walk, struct string *data)
     return false;
 }
 
-uint32_t values_count(const struct guest_input *input)
+uint32_t values_count(const struct external_app_input *input)
 {
     struct walk walk = walk_begin(input);
     struct string data;
@@ -200,7 +200,7 @@ static void hide(struct values *values, struct string data)
     }
 }
 
-char *values_hide(struct values *values, struct guest_input *input)
+char *values_hide(struct values *values, struct external_app_input *input)
 {
     if (values_count(input) == 0)
         return NULL;

@@ -13,8 +13,8 @@ struct values;
 struct values *values_open(void); /* NULL: no memory */
 void values_close(struct values *values);
 
-uint32_t values_count(const struct guest_input *input);
+uint32_t values_count(const struct external_app_input *input);
 /* Memory with the hidden words, which `input` has now; for free().  NULL: there were none. */
-char *values_hide(struct values *values, struct guest_input *input);
+char *values_hide(struct values *values, struct external_app_input *input);
 
 #endif

@@ -16,7 +16,7 @@
 
 void look_release(struct look *look)
 {
-    tracks_release(&look->tracks);
+    metric_history_release(&look->tracks);
     free(look->figures);
     free(look->settings);
     look->figures = NULL;
@@ -176,7 +176,7 @@ void look_take(struct look *look, struct world *world, look_hidden *hidden, void
         part->stopped_ns = component->stopped_ns;
         part->full = kind->is_full && kind->is_full(world, id);
         part->dark = kind->is_dark && kind->is_dark(world, id);
-        part->coming = kind->keeps ? coming_fault(world, id) : COMING_NOTHING;
+        part->coming = kind->keeps ? next_fault_fault(world, id) : NEXT_FAULT_NOTHING;
         memcpy(part->name, component->name, sizeof part->name);
         part->kind = component->kind;
         if (part->kind == KIND_MACHINE)
@@ -196,7 +196,7 @@ void look_take(struct look *look, struct world *world, look_hidden *hidden, void
     }
     take_slot_ranges(look, world);
     look_take_calls(look, world);
-    sight_take(world, &look->crowd);
+    user_view_take(world, &look->crowd);
     history_view_take(world, look->crowd.client, &look->history);
     server_walls_take(world, &look->walls);
     look_ring_take(&look->ring, world);
@@ -283,7 +283,7 @@ void look_samples_back(struct look *look, uint64_t now_ns)
 {
     for (uint32_t i = 0; i < look->chart_count; i++)
         chart_back(&look->charts[i], now_ns);
-    tracks_back(&look->tracks, now_ns);
+    metric_history_back(&look->tracks, now_ns);
 }
 
 bool look_has_process(const struct look *look)

@@ -52,7 +52,7 @@ struct part {
     uint64_t stopped_ns;     /* since when it does not run, or is paused */
     bool full;               /* at one of its limits */
     bool dark;               /* a client that gets no answers now */
-    enum coming coming;      /* the scheduled fault that takes it next */
+    enum next_fault coming;  /* the scheduled fault that takes it next */
     struct ledger_kept kept; /* the writes for which it answers */
     struct ledger_loss loss; /* How many of them are lost as of now, even while it is down. */
     /* The utilization of its busiest resource of each type, as in CAPACITY; -1 if it has none. */

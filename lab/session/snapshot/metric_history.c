@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define TRACKS_MOST 768u
-#define NOT_KNOWN   (-1) /* a latency without a request: no metric that is shown here is negative */
+#define METRIC_HISTORY_MOST 768u
+#define NOT_KNOWN           (-1) /* a latency without a request: no metric that is shown here is negative */
 
 /* --- taking them ------------------------------------------------------------------------------ */
 
@@ -46,7 +46,7 @@ static bool make_room(struct tracks *tracks, uint32_t wanted)
 
 static struct chart *add(struct tracks *tracks, const char *part, const char *metric)
 {
-    if (tracks->count == TRACKS_MOST || !make_room(tracks, tracks->count + 1))
+    if (tracks->count == METRIC_HISTORY_MOST || !make_room(tracks, tracks->count + 1))
         return NULL;
     struct chart *chart = &tracks->all[tracks->count++];
     memset(chart, 0, sizeof *chart);
@@ -106,7 +106,7 @@ static void sample(struct tracks *tracks, uint32_t *next, struct world *world, u
     *next = (uint32_t)(chart - tracks->all) + 1;
 }
 
-void tracks_sample(struct tracks *tracks, struct world *world)
+void metric_history_sample(struct tracks *tracks, struct world *world)
 {
     uint32_t next = 0;
     status_history_sample(&tracks->status, world);
@@ -122,7 +122,7 @@ void tracks_sample(struct tracks *tracks, struct world *world)
     }
 }
 
-void tracks_back(struct tracks *tracks, uint64_t time_ns)
+void metric_history_back(struct tracks *tracks, uint64_t time_ns)
 {
     status_history_rewind(&tracks->status, time_ns);
     ring_history_rewind(&tracks->ring, time_ns);
@@ -130,7 +130,7 @@ void tracks_back(struct tracks *tracks, uint64_t time_ns)
         chart_back(&tracks->all[i], time_ns);
 }
 
-void tracks_copy(struct tracks *to, const struct tracks *from)
+void metric_history_copy(struct tracks *to, const struct tracks *from)
 {
     status_history_copy(&to->status, &from->status);
     to->ring = from->ring;
@@ -142,7 +142,7 @@ void tracks_copy(struct tracks *to, const struct tracks *from)
     to->count = from->count;
 }
 
-void tracks_release(struct tracks *tracks)
+void metric_history_release(struct tracks *tracks)
 {
     status_history_free(&tracks->status);
     free(tracks->all);

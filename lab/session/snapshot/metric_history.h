@@ -8,10 +8,10 @@
 #include "lab/session/snapshot/look.h"
 
 /* Takes the figures of all parts over from a world now. */
-void tracks_sample(struct tracks *tracks, struct world *world);
-void tracks_back(struct tracks *tracks, uint64_t time_ns); /* removes later samples */
-void tracks_copy(struct tracks *to, const struct tracks *from);
-void tracks_release(struct tracks *tracks);
+void metric_history_sample(struct tracks *tracks, struct world *world);
+void metric_history_back(struct tracks *tracks, uint64_t time_ns); /* removes later samples */
+void metric_history_copy(struct tracks *to, const struct tracks *from);
+void metric_history_release(struct tracks *tracks);
 
 /* A figure over time, as the screen shows it: a counter as its growth per second. */
 struct track {

@@ -241,8 +241,8 @@ void status_take_visiting(struct system_status *status, struct world *world,
                           const struct status_history *history,
                           const struct status_visitor *visitor)
 {
-    *status =
-        (struct system_status){.now_ns = world->now_ns, .down_ns = (int64_t)dark_live_ns(world)};
+    *status = (struct system_status){.now_ns = world->now_ns,
+                                     .down_ns = (int64_t)outage_seconds_live_ns(world)};
     take_lost(status, world);
     struct load load = take_clients(status, world);
     struct window window;

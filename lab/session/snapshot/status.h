@@ -1,9 +1,9 @@
 /*
  * The status of a system: LOST, FAILED, LATENCY p99, THROUGHPUT and CAPACITY, with their history.
  *
- * A `struct look` carries both: look_take fills `look->status`, and tracks_sample, tracks_back and
- * tracks_copy maintain `look->tracks.status`.  Without a look, call status_history_sample from the
- * session's `sample` callback, at least once per simulated second.
+ * A `struct look` carries both: look_take fills `look->status`, and metric_history_sample,
+ * metric_history_back and metric_history_copy maintain `look->tracks.status`.  Without a look, call
+ * status_history_sample from the session's `sample` callback, at least once per simulated second.
  */
 #ifndef LAB_SESSION_SNAPSHOT_STATUS_H
 #define LAB_SESSION_SNAPSHOT_STATUS_H

@@ -97,7 +97,7 @@ struct writes writes_of_all(const struct look *look)
         one = one && (!all.coming || !writes.coming || all.coming == writes.coming);
         all.coming = writes.coming ? writes.coming : all.coming;
     }
-    all.coming = one ? all.coming : COMING_NOTHING;
+    all.coming = one ? all.coming : NEXT_FAULT_NOTHING;
     return all;
 }
 
@@ -128,9 +128,9 @@ static const struct words *writes_risk_word(const struct writes *writes)
         return WORD_OK_ONLY_COPIED;
     if (writes->together)
         return WORD_AT_RISK_TOGETHER;
-    return writes->coming == COMING_KILL  ? WORD_AT_RISK_KILL
-           : writes->coming == COMING_CUT ? WORD_AT_RISK_CUT
-                                          : WORD_AT_RISK_NOW;
+    return writes->coming == NEXT_FAULT_KILL  ? WORD_AT_RISK_KILL
+           : writes->coming == NEXT_FAULT_CUT ? WORD_AT_RISK_CUT
+                                              : WORD_AT_RISK_NOW;
 }
 
 const struct words *writes_word(const struct writes *writes, enum writes_state state)

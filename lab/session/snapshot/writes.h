@@ -10,12 +10,12 @@
 
 struct writes {
     int64_t acked, safe, risk, gone;
-    int64_t copied;     /* of those at risk: only a copy has them */
-    bool copies;        /* those that are safe need not be on a disk: a copy follows */
-    bool together;      /* brokers hold them together: at risk is what all of them would lose */
-    bool hidden;        /* a prediction is open */
-    bool any;           /* there is a store */
-    enum coming coming; /* the fault that `risk` is about; COMING_NOTHING: a power cut */
+    int64_t copied;         /* of those at risk: only a copy has them */
+    bool copies;            /* those that are safe need not be on a disk: a copy follows */
+    bool together;          /* brokers hold them together: at risk is what all of them would lose */
+    bool hidden;            /* a prediction is open */
+    bool any;               /* there is a store */
+    enum next_fault coming; /* the fault that `risk` is about; NEXT_FAULT_NOTHING: a power cut */
 };
 
 struct writes writes_of(const struct look *look, const struct part *store);

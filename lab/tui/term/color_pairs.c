@@ -15,7 +15,7 @@ static struct {
 } pens;
 
 /* Pair 0 is text on the screen's background, so erased cells have the right color, too. */
-void pens_reset(struct palette palette)
+void color_pairs_reset(struct palette palette)
 {
     pens.palette = palette;
     pens.pairs[0] = palette_pen(palette, &(struct cell){.width = 1, .background = STYLE_BASE});
@@ -36,7 +36,7 @@ static short pair_of(struct pen pen)
     return pens.count++;
 }
 
-void pens_draw(int row, int column, const struct cell *cell, uint64_t wide)
+void color_pairs_draw(int row, int column, const struct cell *cell, uint64_t wide)
 {
     wchar_t text[CCHARW_MAX + 1];
     size_t length = 0;

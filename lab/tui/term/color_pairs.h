@@ -5,8 +5,8 @@
 #include "lab/tui/term/palette.h"
 
 /* Frees all pairs, so everything must be drawn again. The screen must be open. */
-void pens_reset(struct palette palette);
+void color_pairs_reset(struct palette palette);
 /* `wide` has a bit for each of grapheme_signs that must be replaced. */
-void pens_draw(int row, int column, const struct cell *cell, uint64_t wide);
+void color_pairs_draw(int row, int column, const struct cell *cell, uint64_t wide);
 
 #endif

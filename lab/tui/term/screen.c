@@ -304,7 +304,7 @@ void screen_set_theme(enum theme theme)
     screen.palette.theme = theme;
     screen.send_all = true;
     if (screen.curses)
-        pens_reset(screen.palette);
+        color_pairs_reset(screen.palette);
 }
 
 enum theme screen_theme(void)
@@ -371,7 +371,7 @@ static bool show_row(const struct canvas *canvas, int row)
         shown[column] = *cell;
         changed = true;
         if (cell->width > 0)
-            pens_draw(row, column, cell, screen.wide);
+            color_pairs_draw(row, column, cell, screen.wide);
     }
     return changed;
 }

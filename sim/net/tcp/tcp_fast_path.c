@@ -187,8 +187,8 @@ static inline void count_arrival(const struct world *world, const struct tcp_sit
     way->came_ns = world->now_ns;
     site->kernel->tcp[TCP_IN_SEGS]++;
     if (way->from != way->to) {
-        site->kernel->card.traffic[CARD_IN].packets++;
-        site->kernel->card.traffic[CARD_IN].bytes += length + TCP_HEADER_BYTES;
+        site->kernel->card.traffic[NETWORK_CARD_IN].packets++;
+        site->kernel->card.traffic[NETWORK_CARD_IN].bytes += length + TCP_HEADER_BYTES;
     }
 }
 

@@ -186,8 +186,8 @@ void bus_publish(struct world *world, uint32_t id, ref post, uint32_t bytes)
     struct message message = {.bytes = HEAD_BYTES + bytes, .type = BUS_PUBLISH};
     const struct cluster *cluster = cluster_of(world, id);
     uint32_t of = node_self(world, cluster)->of, master = of != 0 ? of : 1;
-    bool all = post == 0 || post_at(world, post)->shard == 0;
-    post_carry(&message, post);
+    bool all = post == 0 || bus_message_at(world, post)->shard == 0;
+    bus_message_carry(&message, post);
     for (uint32_t row = 2; row <= cluster->nodes.count; row++) {
         const struct cluster_node *node = node_at(world, cluster, row);
         if (node->link != 0 && (all || row == master || node->of == master))

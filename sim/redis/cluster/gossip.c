@@ -155,7 +155,7 @@ void bus_hear(struct world *world, uint32_t id, uint32_t connection, const struc
 {
     struct cluster *cluster = cluster_of(world, id);
     if (message->type == BUS_PUBLISH) {
-        pubsub_hear(world, id, post_of(message));
+        pubsub_hear(world, id, bus_message_of(message));
         return;
     }
     const struct bus_head *head = payload_of(world, message);

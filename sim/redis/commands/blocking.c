@@ -164,7 +164,8 @@ static void waiting_remove(struct world *world, uint32_t id, ref at)
 void waiting_forget(struct world *world, uint32_t id, uint32_t connection)
 {
     struct visitors *visitors = visitors_of(world, id);
-    struct visitor *visitor = connection == UINT32_MAX ? NULL : visitor_of(world, id, connection);
+    struct redis_client_state *visitor =
+        connection == UINT32_MAX ? NULL : redis_client_state_of(world, id, connection);
     if (connection != UINT32_MAX && (visitor == NULL || visitor->waits == 0))
         return;
     for (uint32_t i = visitors->waiting.count; i-- > 0;)
@@ -210,7 +211,7 @@ static void waiting_answer(struct world *world, uint32_t id, ref at, struct repl
     if (waiting.connection == 0)
         told_log(world, id, &waiting, reply);
     waiting_remove(world, id, at);
-    struct visitor *visitor = visitor_of(world, id, waiting.connection);
+    struct redis_client_state *visitor = redis_client_state_of(world, id, waiting.connection);
     if (waiting.connection == 0 || visitor == NULL)
         return;
     visitor->waits--;
@@ -228,12 +229,13 @@ static bool waiting_run(struct world *world, uint32_t id, ref at, uint32_t came)
     const struct waiting waiting = *waiting_at(world, at);
     struct store *store = store_at(world, id);
     struct message scratch = {0};
-    struct visitor told = {.protocol = 2, .database = waiting.database}, *visitor = &told;
+    struct redis_client_state told = {.protocol = 2, .database = waiting.database},
+                              *visitor = &told;
     const char *packed = arena_at(&world->region, waiting.words);
     uint32_t count = strings_unpack(packed, waiting.bytes, NULL, 0);
     struct string *words = payload_write(world, &scratch, count * (uint32_t)sizeof *words);
     if (waiting.connection != 0)
-        visitor = visitor_of(world, id, waiting.connection);
+        visitor = redis_client_state_of(world, id, waiting.connection);
     if (words == NULL || visitor == NULL)
         return false;
     strings_unpack(packed, waiting.bytes, words, count);
@@ -264,7 +266,8 @@ static bool waiting_run(struct world *world, uint32_t id, ref at, uint32_t came)
 
 static void waiting_end(struct world *world, uint32_t id, ref at, const char *error)
 {
-    const struct visitor *visitor = visitor_of(world, id, waiting_at(world, at)->connection);
+    const struct redis_client_state *visitor =
+        redis_client_state_of(world, id, waiting_at(world, at)->connection);
     struct reply reply = {.world = world, .protocol = visitor == NULL ? 2 : visitor->protocol};
     if (error == NULL)
         reply_nil_array(&reply);
@@ -312,7 +315,7 @@ static void key_serve(struct world *world, uint32_t id, uint32_t key)
 static void connection_go_on(struct world *world, uint32_t id, uint32_t connection)
 {
     const struct vector *rows = &visitors_of(world, id)->waiting;
-    const struct visitor *visitor = visitor_of(world, id, connection);
+    const struct redis_client_state *visitor = redis_client_state_of(world, id, connection);
     if (visitor != NULL && visitor->closes != 0)
         waiting_forget(world, id, connection);
     if (visitor != NULL && visitor->waits == 0)
@@ -425,7 +428,8 @@ void waiting_disconnect(struct world *world, uint32_t id)
 {
     for (uint32_t i = 0; i < visitors_of(world, id)->waiting.count;) {
         ref at = row_at(world, id, i);
-        struct visitor *visitor = visitor_of(world, id, waiting_at(world, at)->connection);
+        struct redis_client_state *visitor =
+            redis_client_state_of(world, id, waiting_at(world, at)->connection);
         if (waiting_at(world, at)->why != WAITS_KEYS &&
             waiting_at(world, at)->why != WAITS_REPLICAS) {
             i++;

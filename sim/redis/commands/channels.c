@@ -7,9 +7,9 @@ static const struct string hello = {"__sentinel__:hello", 18}, rooms = {"room:*"
 /* --- SUBSCRIBE and its like ---------------------------------------------------------------------
  */
 
-void subscriptions_forget(struct world *world, uint32_t id, struct visitor *visitor)
+void subscriptions_forget(struct world *world, uint32_t id, struct redis_client_state *visitor)
 {
-    store_at(world, id)->visitors.listeners -= visitor_listens(visitor);
+    store_at(world, id)->visitors.listeners -= redis_client_listens(visitor);
     store_at(world, id)->visitors.shard_listeners -= visitor->shards.channels.count != 0;
     listening_end(&world->region, &visitor->listening);
     listening_end(&world->region, &visitor->shards);
@@ -18,12 +18,12 @@ void subscriptions_forget(struct world *world, uint32_t id, struct visitor *visi
 /* All four commands. */
 void redis_subscribe(struct query *query)
 {
-    struct visitor *visitor = query->visitor;
-    bool listened = visitor_listens(visitor);
+    struct redis_client_state *visitor = query->visitor;
+    bool listened = redis_client_listens(visitor);
     listening_change(query->reply, &visitor->listening, query->words, query->count);
     query->pushes = true;
     store_at(query->world, query->id)->visitors.listeners +=
-        (uint32_t)visitor_listens(visitor) - (uint32_t)listened;
+        (uint32_t)redis_client_listens(visitor) - (uint32_t)listened;
 }
 
 /* --- a message ----------------------------------------------------------------------------------
@@ -33,9 +33,9 @@ void redis_subscribe(struct query *query)
 static uint32_t visitor_hear(struct world *world, uint32_t id, uint32_t connection,
                              struct string channel, struct string words)
 {
-    const struct visitor *visitor;
+    const struct redis_client_state *visitor;
     uint32_t count = 0;
-    for (uint32_t by = 0; (visitor = visitor_of(world, id, connection)) != NULL &&
+    for (uint32_t by = 0; (visitor = redis_client_state_of(world, id, connection)) != NULL &&
                           by <= visitor->listening.patterns.count;
          by++) {
         struct reply reply = {.world = world, .protocol = visitor->protocol};
@@ -99,7 +99,7 @@ static const struct vector *list_at(const struct query *query, uint32_t i, bool 
 {
     const struct store_client *client =
         vector_at(&query->world->region, &store_at(query->world, query->id)->clients, i);
-    const struct visitor *visitor =
+    const struct redis_client_state *visitor =
         client->visitor == 0 ? NULL : arena_at(&query->world->region, client->visitor);
     return visitor == NULL ? NULL
            : patterns      ? &visitor->listening.patterns

@@ -20,8 +20,8 @@ static const struct store_client *client_at(const struct query *query, uint32_t 
     return vector_at(&query->world->region, &store_at(query->world, query->id)->clients, i);
 }
 
-static const struct visitor *visitor_at(const struct query *query,
-                                        const struct store_client *client)
+static const struct redis_client_state *visitor_at(const struct query *query,
+                                                   const struct store_client *client)
 {
     return client->visitor == 0 ? NULL : arena_at(&query->world->region, client->visitor);
 }
@@ -29,13 +29,13 @@ static const struct visitor *visitor_at(const struct query *query,
 static enum client_type type_of(const struct query *query, const struct store_client *client)
 {
     const struct world *world = query->world;
-    const struct visitor *visitor = visitor_at(query, client);
+    const struct redis_client_state *visitor = visitor_at(query, client);
     uint32_t id = query->id, connection = client->connection;
     return repl_is_link(world, id, connection)              ? TYPE_MASTER
            : repl_replica_of(world, id, connection) != NULL ? TYPE_REPLICA
            : pubsub_is_subscriber(world, id, connection) ||
                    watched_is_subscriber(world, id, connection) ||
-                   (visitor != NULL && visitor_listens(visitor))
+                   (visitor != NULL && redis_client_listens(visitor))
                ? TYPE_PUBSUB
                : TYPE_NORMAL;
 }
@@ -86,7 +86,7 @@ static void flags_add(const struct query *query, const struct store_client *clie
                       struct text *line)
 {
     enum client_type type = type_of(query, client);
-    const struct visitor *visitor = visitor_at(query, client);
+    const struct redis_client_state *visitor = visitor_at(query, client);
     const struct tracker *tracker = tracker_of(query->world, visitor);
     text_add(line, " flags=");
     size_t before = line->used;
@@ -129,7 +129,7 @@ static void client_add(const struct query *query, const struct store_client *cli
                        struct text *line)
 {
     const struct world *world = query->world;
-    const struct visitor *visitor = visitor_at(query, client);
+    const struct redis_client_state *visitor = visitor_at(query, client);
     uint32_t peer = tcp_peer(world, client->connection, query->id),
              now_s = (uint32_t)clock_s(world);
     bool room = pubsub_is_subscriber(world, query->id, client->connection);

@@ -1,32 +1,34 @@
 /* What a store knows of a connection that speaks RESP in full.  See client_state.h. */
 #include "sim/redis/commands/tracking.h"
 
-struct visitor *visitor_of(const struct world *world, uint32_t id, uint32_t connection)
+struct redis_client_state *redis_client_state_of(const struct world *world, uint32_t id,
+                                                 uint32_t connection)
 {
     const struct store_client *client = client_find(world, id, connection);
     return client == NULL || client->visitor == 0 ? NULL
                                                   : arena_at(&world->region, client->visitor);
 }
 
-struct visitor *visitor_need(struct world *world, uint32_t id, uint32_t connection)
+struct redis_client_state *redis_client_need(struct world *world, uint32_t id, uint32_t connection)
 {
     struct store_client *client = client_find(world, id, connection);
     if (client == NULL)
         return NULL;
     if (client->visitor == 0) {
         uint32_t peer = tcp_peer(world, connection, id);
-        client->visitor = arena_take(&world->region, sizeof(struct visitor));
+        client->visitor = arena_take(&world->region, sizeof(struct redis_client_state));
         if (client->visitor == 0)
             return NULL;
-        *(struct visitor *)arena_at(&world->region, client->visitor) = (struct visitor){
-            .connection = connection, .guest = peer, .number = client->number, .protocol = 2};
+        *(struct redis_client_state *)arena_at(&world->region, client->visitor) =
+            (struct redis_client_state){
+                .connection = connection, .guest = peer, .number = client->number, .protocol = 2};
     }
     return arena_at(&world->region, client->visitor);
 }
 
-static void visitor_forget(struct world *world, uint32_t id, ref at)
+static void redis_client_forget(struct world *world, uint32_t id, ref at)
 {
-    struct visitor *visitor = arena_at(&world->region, at);
+    struct redis_client_state *visitor = arena_at(&world->region, at);
     transaction_forget(world, id, visitor);
     subscriptions_forget(world, id, visitor);
     tracker_forget(world, id, visitor);
@@ -36,13 +38,13 @@ static void visitor_forget(struct world *world, uint32_t id, ref at)
     arena_give(&world->region, at, sizeof *visitor);
 }
 
-void visitor_close(struct world *world, uint32_t id, uint32_t connection)
+void redis_client_close(struct world *world, uint32_t id, uint32_t connection)
 {
     struct store_client *client = client_find(world, id, connection);
     waiting_forget(world, id, connection);
     if (client == NULL || client->visitor == 0)
         return;
-    visitor_forget(world, id, client->visitor);
+    redis_client_forget(world, id, client->visitor);
     client->visitor = 0;
 }
 
@@ -52,7 +54,7 @@ void visitors_clear(struct world *world, uint32_t id)
     for (uint32_t i = 0; i < store->clients.count; i++) {
         struct store_client *client = vector_at(&world->region, &store->clients, i);
         if (client->visitor != 0)
-            visitor_forget(world, id, client->visitor);
+            redis_client_forget(world, id, client->visitor);
         client->visitor = 0;
     }
     waiting_forget(world, id, UINT32_MAX);

@@ -11,11 +11,11 @@
 #include "sim/redis/object/object.h"
 
 /* It gets no answers: to nothing, to its next command, to the one that runs. */
-enum visitor_mute { MUTE_NOTHING, MUTE_ALL, MUTE_NEXT, MUTE_THIS };
+enum redis_client_mute { MUTE_NOTHING, MUTE_ALL, MUTE_NEXT, MUTE_THIS };
 
 enum multi_state { MULTI_NO, MULTI_QUEUES, MULTI_RUNS /* EXEC */ };
 
-struct visitor {
+struct redis_client_state {
     uint32_t connection;   /* 0: `tell`, whose visit ends with its answer */
     uint32_t guest;        /* the component whose writes count as its own; 0 none */
     uint32_t number;       /* id= of CLIENT LIST */
@@ -29,7 +29,7 @@ struct visitor {
     uint32_t reads_only;   /* READONLY, in a cluster */
     uint32_t queued_flags; /* of all commands in the queue; COMMAND_LOADING: one has it not */
     uint32_t queued_slot;  /* in a cluster: cluster_query_slot of all of them */
-    uint32_t mute;         /* enum visitor_mute: CLIENT REPLY */
+    uint32_t mute;         /* enum redis_client_mute: CLIENT REPLY */
     uint32_t last;         /* command_number of its last command */
     uint32_t name_bytes;
     ref name;              /* CLIENT SETNAME */
@@ -99,10 +99,12 @@ struct visitors {
 
 struct journal_entry;
 
-/* Of a connection; NULL: it has none yet.  visitor_need makes it (NULL: the region is full). */
-struct visitor *visitor_of(const struct world *world, uint32_t id, uint32_t connection);
-struct visitor *visitor_need(struct world *world, uint32_t id, uint32_t connection);
-void visitor_close(struct world *world, uint32_t id, uint32_t connection);
+/* Of a connection; NULL: it has none yet.  redis_client_need makes it (NULL: the region is full).
+ */
+struct redis_client_state *redis_client_state_of(const struct world *world, uint32_t id,
+                                                 uint32_t connection);
+struct redis_client_state *redis_client_need(struct world *world, uint32_t id, uint32_t connection);
+void redis_client_close(struct world *world, uint32_t id, uint32_t connection);
 void visitors_clear(struct world *world, uint32_t id); /* the process is gone */
 /* It goes on: who said SHUTDOWN hears that. */
 void shutdown_failed(struct world *world, uint32_t id);
@@ -111,15 +113,15 @@ void shutdown_failed(struct world *world, uint32_t id);
  */
 /* An entry changed its key: who watches it cannot EXEC. */
 void watch_touched(struct world *world, uint32_t id, const struct journal_entry *entry);
-void transaction_forget(struct world *world, uint32_t id, struct visitor *visitor);
+void transaction_forget(struct world *world, uint32_t id, struct redis_client_state *visitor);
 
 /* --- channels.c --------------------------------------------------------------------------------
  */
-void subscriptions_forget(struct world *world, uint32_t id, struct visitor *visitor);
+void subscriptions_forget(struct world *world, uint32_t id, struct redis_client_state *visitor);
 /* A message for a channel: how many subscriptions of apps it meets. */
 uint32_t channels_hear(struct world *world, uint32_t id, struct string channel,
                        struct string words);
-static inline bool visitor_listens(const struct visitor *visitor)
+static inline bool redis_client_listens(const struct redis_client_state *visitor)
 {
     return listening_count(&visitor->listening) + listening_count(&visitor->shards) != 0;
 }

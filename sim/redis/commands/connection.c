@@ -6,7 +6,7 @@ void redis_ping(struct query *query)
 {
     if (query->count > 2) {
         reply_error(query->reply, "ERR wrong number of arguments for 'ping' command");
-    } else if (visitor_listens(query->visitor) && query->visitor->protocol == 2) {
+    } else if (redis_client_listens(query->visitor) && query->visitor->protocol == 2) {
         reply_array(query->reply, 2);
         reply_words(query->reply, "pong");
         reply_word(query->reply, query_word(query, 1));
@@ -70,7 +70,7 @@ void redis_quit(struct query *query)
 static void name_put(struct query *query, struct string name)
 {
     struct region *region = &query->world->region;
-    struct visitor *visitor = query->visitor;
+    struct redis_client_state *visitor = query->visitor;
     if (visitor->connection == 0)
         return; /* `tell`: its visit is over with this command */
     if (visitor->name_bytes != 0)
@@ -109,7 +109,7 @@ void redis_client_setname(struct query *query)
 
 void redis_client_getname(struct query *query)
 {
-    const struct visitor *visitor = query->visitor;
+    const struct redis_client_state *visitor = query->visitor;
     if (visitor->name_bytes == 0)
         reply_nil(query->reply);
     else
@@ -214,7 +214,7 @@ void redis_hello(struct query *query)
 /* resetCommand */
 void redis_reset(struct query *query)
 {
-    struct visitor *visitor = query->visitor;
+    struct redis_client_state *visitor = query->visitor;
     transaction_forget(query->world, query->id, visitor);
     subscriptions_forget(query->world, query->id, visitor);
     tracker_forget(query->world, query->id, visitor);
@@ -230,7 +230,7 @@ void redis_reset(struct query *query)
 
 void redis_client_reply(struct query *query)
 {
-    struct visitor *visitor = query->visitor;
+    struct redis_client_state *visitor = query->visitor;
     if (query_is(query, 2, "ON")) {
         visitor->mute = MUTE_NOTHING;
         reply_status(query->reply, "OK");

@@ -76,11 +76,11 @@ static const char *refusal(struct query *query, char *words, size_t room)
  * to MONITOR counts as a replica. */
 static const char *refused_to_listener(const struct query *query, char *words, size_t room)
 {
-    const struct visitor *visitor = query->visitor;
+    const struct redis_client_state *visitor = query->visitor;
     struct text text = {.at = words, .bytes = room};
     if (visitor->monitors != 0 && (query->row->flags & (COMMAND_WRITES | COMMAND_READS)) != 0)
         return "ERR Replica can't interact with the keyspace";
-    if (!visitor_listens(visitor) || visitor->protocol != 2 ||
+    if (!redis_client_listens(visitor) || visitor->protocol != 2 ||
         (query->row->flags & COMMAND_LISTENER) != 0)
         return NULL;
     text_clear(&text);
@@ -258,7 +258,7 @@ static bool may_run(struct query *query)
 void query_dispatch(struct query *query)
 {
     uint32_t begun = query->reply->used;
-    struct visitor *visitor = query->visitor;
+    struct redis_client_state *visitor = query->visitor;
     bool runs = may_run(query);
     tracking_send(query->world, query->id, false); /* also of what was evicted for it */
     if (runs)
@@ -346,8 +346,8 @@ static void query_tell(struct world *world, uint32_t id, const struct command *w
     struct string list[COMMAND_WORDS];
     char names[300];
     struct text here = TEXT(names);
-    struct visitor visitor = {.number = (uint32_t)store_at(world, id)->connections_received + 3,
-                              .protocol = 2};
+    struct redis_client_state visitor = {
+        .number = (uint32_t)store_at(world, id)->connections_received + 3, .protocol = 2};
     struct reply reply = {.world = world, .protocol = 2};
     struct query query = {.world = world,
                           .id = id,
@@ -406,7 +406,7 @@ struct message query_heard(struct world *world, uint32_t id, uint32_t connection
                            const struct message *request)
 {
     struct store *store = store_at(world, id);
-    struct visitor *visitor = visitor_need(world, id, connection);
+    struct redis_client_state *visitor = redis_client_need(world, id, connection);
     struct string at_hand[WORDS_AT_HAND], *words = at_hand;
     struct message answer = {0};
     const char *packed = payload_of(world, request);

@@ -53,32 +53,32 @@ static void reply_degrees(struct reply *reply, uint64_t degrees)
     reply_raw(reply, "\r\n", 2);
 }
 
-void reply_point(struct reply *reply, struct globe_point point)
+void reply_point(struct reply *reply, struct geohash_point point)
 {
     reply_array(reply, 2);
     reply_degrees(reply, point.longitude);
     reply_degrees(reply, point.latitude);
 }
 
-void reply_distance(struct reply *reply, uint64_t meters, enum globe_unit unit)
+void reply_distance(struct reply *reply, uint64_t meters, enum geohash_unit unit)
 {
     char letters[32];
     struct text text = TEXT(letters);
-    uint64_t units = globe_ten_thousandths(globe_in_unit(meters, unit));
+    uint64_t units = geohash_ten_thousandths(geohash_in_unit(meters, unit));
     text_add_u64(&text, units / 10000);
     text_add_char(&text, '.');
     text_add_padded(&text, units % 10000, 4);
     reply_words(reply, letters);
 }
 
-bool geo_point_read(struct query *query, uint32_t i, struct globe_point *point)
+bool geo_point_read(struct query *query, uint32_t i, struct geohash_point *point)
 {
     char words[700]; /* two numbers of 309 digits */
     struct text text = TEXT_CLEARED(words);
     if (!score_read(query->words[i], &point->longitude) ||
         !score_read(query->words[i + 1], &point->latitude))
         return query_refuse(query, "ERR value is not a valid float");
-    if (globe_has(*point))
+    if (geohash_has(*point))
         return true;
     text_add(&text, "ERR invalid longitude,latitude pair ");
     six_decimals_add(&text, point->longitude);
@@ -87,10 +87,10 @@ bool geo_point_read(struct query *query, uint32_t i, struct globe_point *point)
     return query_refuse(query, words);
 }
 
-bool geo_unit_read(struct query *query, uint32_t i, enum globe_unit *unit)
+bool geo_unit_read(struct query *query, uint32_t i, enum geohash_unit *unit)
 {
-    static const char *const names[GLOBE_UNITS] = {"M", "KM", "FT", "MI"};
-    for (*unit = GLOBE_M; *unit < GLOBE_UNITS; ++*unit)
+    static const char *const names[GEOHASH_UNITS] = {"M", "KM", "FT", "MI"};
+    for (*unit = GEOHASH_M; *unit < GEOHASH_UNITS; ++*unit)
         if (query_is(query, i, names[*unit]))
             return true;
     return query_refuse(query, "ERR unsupported unit provided. please use M, KM, FT, MI");
@@ -125,11 +125,11 @@ void redis_geoadd(struct query *query)
     for (uint32_t i = first; i < query->count; i += 3) {
         struct text text = {.at = (char *)(words + query->count) + (size_t)i * HASH_BYTES,
                             .bytes = HASH_BYTES};
-        struct globe_point point;
+        struct geohash_point point;
         if (!geo_point_read(query, i, &point))
             return;
         text_clear(&text);
-        text_add_i64(&text, globe_hash(point));
+        text_add_i64(&text, geohash_hash(point));
         words[zadd.count++] = (struct string){text.at, (uint32_t)text.used};
         words[zadd.count++] = query->words[i + 2];
     }
@@ -138,12 +138,12 @@ void redis_geoadd(struct query *query)
 }
 
 static bool member_point(const struct query *query, const struct object *zset, uint32_t i,
-                         struct globe_point *point)
+                         struct geohash_point *point)
 {
     uint64_t score;
     if (zset == NULL || !zset_score(&query->world->region, zset, query->words[i], &score))
         return false;
-    *point = globe_point_of(score);
+    *point = geohash_point_of(score);
     return true;
 }
 
@@ -156,13 +156,13 @@ void redis_geopos(struct query *query)
         return;
     reply_array(query->reply, query->count - 2);
     for (uint32_t i = 2; i < query->count; i++) {
-        struct globe_point point;
-        char letters[GLOBE_LETTERS];
+        struct geohash_point point;
+        char letters[GEOHASH_LETTERS];
         if (!member_point(query, zset, i, &point)) {
             (hashes ? reply_nil : reply_nil_array)(query->reply);
         } else if (hashes) {
-            globe_letters(point, letters);
-            reply_word(query->reply, (struct string){letters, GLOBE_LETTERS});
+            geohash_letters(point, letters);
+            reply_word(query->reply, (struct string){letters, GEOHASH_LETTERS});
         } else {
             reply_point(query->reply, point);
         }
@@ -171,8 +171,8 @@ void redis_geopos(struct query *query)
 
 void redis_geodist(struct query *query)
 {
-    enum globe_unit unit = GLOBE_M;
-    struct globe_point one, other;
+    enum geohash_unit unit = GEOHASH_M;
+    struct geohash_point one, other;
     struct object *zset;
     if (query->count > 5) {
         reply_error(query->reply, syntax_error);
@@ -182,7 +182,7 @@ void redis_geodist(struct query *query)
         !query_object(query, 1, OBJECT_ZSET, &zset))
         return;
     if (member_point(query, zset, 2, &one) && member_point(query, zset, 3, &other))
-        reply_distance(query->reply, globe_meters(one, other), unit);
+        reply_distance(query->reply, geohash_meters(one, other), unit);
     else
         reply_nil(query->reply);
 }

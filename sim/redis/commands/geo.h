@@ -8,9 +8,9 @@
 #include "sim/redis/commands/zsets.h"
 
 /* Longitude and latitude, from the word `i` on. */
-bool geo_point_read(struct query *query, uint32_t i, struct globe_point *point);
-bool geo_unit_read(struct query *query, uint32_t i, enum globe_unit *unit);
-void reply_point(struct reply *reply, struct globe_point point);
-void reply_distance(struct reply *reply, uint64_t meters, enum globe_unit unit);
+bool geo_point_read(struct query *query, uint32_t i, struct geohash_point *point);
+bool geo_unit_read(struct query *query, uint32_t i, enum geohash_unit *unit);
+void reply_point(struct reply *reply, struct geohash_point point);
+void reply_distance(struct reply *reply, uint64_t meters, enum geohash_unit unit);
 
 #endif

@@ -23,7 +23,7 @@ enum {
 struct search {
     struct query *query;
     struct object *zset;
-    struct globe_shape shape;
+    struct geohash_shape shape;
     unsigned options;
     int64_t most;    /* COUNT; 0: all */
     uint32_t target; /* the word that names the key for the result; 0: it is the answer */
@@ -52,13 +52,13 @@ static bool member_read(struct search *search, uint32_t i)
         return true;
     if (!zset_score(&query->world->region, search->zset, query->words[i], &score))
         return fails(search, "ERR could not decode requested zset member");
-    search->shape.middle = globe_point_of(score);
+    search->shape.middle = geohash_point_of(score);
     return true;
 }
 
 static bool size_read(struct search *search, uint32_t i, bool is_box)
 {
-    struct globe_shape *shape = &search->shape;
+    struct geohash_shape *shape = &search->shape;
     shape->is_box = is_box;
     if (!score_read(search->query->words[i], &shape->width))
         return fails(search, is_box ? "ERR need numeric width" : "ERR need numeric radius");
@@ -146,8 +146,8 @@ static void hits_find(const struct search *search, struct vector *hits)
 {
     struct region *region = &search->query->world->region;
     const struct object *zset = search->zset;
-    struct globe_range ranges[GLOBE_CELLS];
-    uint32_t cells = zset == NULL ? 0 : globe_cover(&search->shape, ranges);
+    struct geohash_range ranges[GEOHASH_CELLS];
+    uint32_t cells = zset == NULL ? 0 : geohash_cover(&search->shape, ranges);
     int64_t enough = (search->options & ANY) != 0 ? search->most : INT64_MAX;
     for (uint32_t cell = 0; cell < cells; cell++) {
         const struct cut low = {.by_score = true, .score = score_of(ranges[cell].low)};
@@ -159,7 +159,7 @@ static void hits_find(const struct search *search, struct vector *hits)
         for (; i < end && hits->count < enough; i++, zset_step(region, zset, &place, false)) {
             struct hit hit = {zset_member(region, zset, place), 0}, *kept;
             search->query->cost_ns += MEASURE_NS;
-            if (globe_within(&search->shape, globe_point_of(hit.member->score), &hit.meters) &&
+            if (geohash_within(&search->shape, geohash_point_of(hit.member->score), &hit.meters) &&
                 (kept = vector_push(region, hits, sizeof hit)) != NULL)
                 *kept = hit;
         }
@@ -197,9 +197,9 @@ static void hits_reply(const struct search *search, const struct hit *hits, uint
         if ((with & WITH_DIST) != 0)
             reply_distance(query->reply, hits[i].meters, search->shape.unit);
         if ((with & WITH_HASH) != 0)
-            reply_integer(query->reply, globe_whole(hits[i].member->score));
+            reply_integer(query->reply, geohash_whole(hits[i].member->score));
         if ((with & WITH_COORD) != 0)
-            reply_point(query->reply, globe_point_of(hits[i].member->score));
+            reply_point(query->reply, geohash_point_of(hits[i].member->score));
     }
 }
 
@@ -212,7 +212,7 @@ static void hits_store(const struct search *search, const struct hit *hits, uint
     object_limit(query->world, query_keys(query), &result);
     for (uint32_t i = 0; i < count; i++)
         zset_put(region, &result,
-                 search->stores_distance ? globe_in_unit(hits[i].meters, search->shape.unit)
+                 search->stores_distance ? geohash_in_unit(hits[i].meters, search->shape.unit)
                                          : hits[i].member->score,
                  member_word(region, hits[i].member));
     query_log_as(&storing, query->words, query->count);

@@ -129,7 +129,8 @@ bool range_of(int64_t start, int64_t stop, uint32_t length, uint32_t *first, uin
 
 uint16_t query_ip_add(struct text *text, const struct query *query, uint32_t component)
 {
-    uint16_t port = query->visitor->connection == 0 ? 0 : served_port(query->world, component);
+    uint16_t port =
+        query->visitor->connection == 0 ? 0 : external_ports_port(query->world, component);
     if (port == 0)
         text_add_ip(text,
                     tcp_address(query->world, component_at(query->world, component)->machine));

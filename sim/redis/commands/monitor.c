@@ -10,7 +10,7 @@
 
 void redis_monitor(struct query *query)
 {
-    struct visitor *visitor = query->visitor;
+    struct redis_client_state *visitor = query->visitor;
     if (visitor->multi == MULTI_RUNS) {
         reply_error(query->reply, "ERR MONITOR isn't allowed for DENY BLOCKING client");
         return;
@@ -90,7 +90,8 @@ static void line_send(struct reply *line, uint32_t id)
     words_raw(line, "\r\n");
     for (uint32_t i = store->clients.count; i-- > 0;) {
         const struct store_client *client = vector_at(&world->region, &store->clients, i);
-        const struct visitor *visitor = visitor_of(world, id, client->connection);
+        const struct redis_client_state *visitor =
+            redis_client_state_of(world, id, client->connection);
         if (visitor != NULL && visitor->monitors != 0)
             query_push(world, id, client->connection, line);
     }
@@ -161,8 +162,8 @@ void monitor_heard_message(struct world *world, uint32_t id, uint32_t connection
         word_add(&line, value_of(world, id, request));
     if (request->type == RESP_WAIT)
         word_add(&line, string_of("0"));
-    if (request->type == RESP_POST && post_of(request) != 0) {
-        pubsub_room_words(world, post_of(request), said);
+    if (request->type == RESP_POST && bus_message_of(request) != 0) {
+        pubsub_room_words(world, bus_message_of(request), said);
         word_add(&line, said[0]);
         word_add(&line, said[1]);
     }

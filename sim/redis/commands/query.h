@@ -65,7 +65,7 @@ struct query {
     uint32_t count;             /* of words */
     const struct string *words; /* the first is the command's name */
     uint32_t log_bytes;         /* of what the log has instead of the command; 0: it has this one */
-    struct visitor *visitor;
+    struct redis_client_state *visitor;
     struct reply *reply;
     const struct redis_command *row;
     uint64_t dirty;   /* changes of the store before the command */

@@ -16,10 +16,10 @@
 
 struct run {
     struct query *query;
-    struct visitor visitor; /* the script's own client: its SELECT is not its caller's */
-    struct reply reply;     /* of its last command */
-    unsigned flags;         /* enum script_flag */
-    unsigned repl;          /* enum script_repl */
+    struct redis_client_state visitor; /* the script's own client: its SELECT is not its caller's */
+    struct reply reply;                /* of its last command */
+    unsigned flags;                    /* enum script_flag */
+    unsigned repl;                     /* enum script_repl */
     uint32_t slot;
     bool wrote;
     uint64_t ns, work;

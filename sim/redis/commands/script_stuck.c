@@ -122,7 +122,7 @@ void stuck_ends(struct world *world, uint32_t id)
     struct store *store = store_at(world, id);
     struct stuck_script stuck = *stuck_of(world, id);
     struct reply reply = reply_kept(world, &stuck);
-    struct visitor *caller = visitor_of(world, id, stuck.visitor.connection);
+    struct redis_client_state *caller = redis_client_state_of(world, id, stuck.visitor.connection);
     char line[24];
     *stuck_of(world, id) = (struct stuck_script){0};
     store->tools.stuck = STUCK_NO;

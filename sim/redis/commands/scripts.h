@@ -25,8 +25,8 @@ struct script {
 struct stuck_script {
     uint64_t began_ns;
     struct asked asked;
-    struct visitor visitor; /* a copy of its caller, with the queue of EXEC */
-    uint32_t next;          /* place in that queue; 0: it runs in no transaction */
+    struct redis_client_state visitor; /* a copy of its caller, with the queue of EXEC */
+    uint32_t next;                     /* place in that queue; 0: it runs in no transaction */
     uint32_t wrote, line, no_room;
     ref reply; /* what EXEC has answered so far */
     uint32_t reply_used, reply_limit;

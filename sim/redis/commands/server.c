@@ -117,7 +117,7 @@ void redis_shutdown(struct query *query)
 void shutdown_failed(struct world *world, uint32_t id)
 {
     struct visitors *visitors = &store_at(world, id)->visitors;
-    const struct visitor *visitor = visitor_of(world, id, visitors->ends);
+    const struct redis_client_state *visitor = redis_client_state_of(world, id, visitors->ends);
     struct reply reply = {.world = world, .protocol = 2};
     visitors->ends = 0;
     if (visitor == NULL)

@@ -1,10 +1,10 @@
 /* Sharded Pub/Sub: channels that belong to a slot, as keys do (pubsub.c of Redis 7.0). */
 #include "sim/redis/commands/query.h"
 
-static struct visitor *listener_at(const struct world *world, uint32_t id, uint32_t i)
+static struct redis_client_state *listener_at(const struct world *world, uint32_t id, uint32_t i)
 {
     const struct store_client *client = vector_at(&world->region, &store_at(world, id)->clients, i);
-    struct visitor *visitor =
+    struct redis_client_state *visitor =
         client->visitor == 0 ? NULL : arena_at(&world->region, client->visitor);
     return visitor == NULL || visitor->shards.channels.count == 0 ? NULL : visitor;
 }
@@ -15,14 +15,14 @@ static uint32_t clients_to_ask(const struct world *world, uint32_t id)
     return store->visitors.shard_listeners == 0 ? 0 : store->clients.count;
 }
 
-static void shards_change(struct reply *reply, uint32_t id, struct visitor *visitor,
+static void shards_change(struct reply *reply, uint32_t id, struct redis_client_state *visitor,
                           const struct string *words, uint32_t count)
 {
     struct visitors *visitors = &store_at(reply->world, id)->visitors;
-    visitors->listeners -= visitor_listens(visitor);
+    visitors->listeners -= redis_client_listens(visitor);
     visitors->shard_listeners -= visitor->shards.channels.count != 0;
     listening_change(reply, &visitor->shards, words, count);
-    visitors->listeners += visitor_listens(visitor);
+    visitors->listeners += redis_client_listens(visitor);
     visitors->shard_listeners += visitor->shards.channels.count != 0;
 }
 
@@ -47,7 +47,7 @@ uint32_t shards_hear(struct world *world, uint32_t id, struct string channel, st
 {
     uint32_t count = 0;
     for (uint32_t i = clients_to_ask(world, id); i-- > 0;) {
-        const struct visitor *visitor = listener_at(world, id, i);
+        const struct redis_client_state *visitor = listener_at(world, id, i);
         if (visitor == NULL ||
             subscription_find(&world->region, &visitor->shards.channels, channel) == UINT32_MAX)
             continue;
@@ -77,7 +77,7 @@ void shards_slot_left(struct world *world, uint32_t id, uint32_t slot)
             (uint8_t)(1u << slot % 8);
 }
 
-static void listener_leave(struct world *world, uint32_t id, struct visitor *visitor,
+static void listener_leave(struct world *world, uint32_t id, struct redis_client_state *visitor,
                            const uint8_t *left)
 {
     for (uint32_t i = visitor->shards.channels.count; i-- > 0;) {
@@ -118,7 +118,7 @@ static struct dict channels_counted(const struct query *query)
     struct dict channels = {0};
     bool made;
     for (uint32_t i = 0; i < clients_to_ask(query->world, query->id); i++) {
-        const struct visitor *visitor = listener_at(query->world, query->id, i);
+        const struct redis_client_state *visitor = listener_at(query->world, query->id, i);
         for (uint32_t n = 0; visitor != NULL && n < visitor->shards.channels.count; n++) {
             struct string name = subscription_name(region, &visitor->shards.channels, n);
             struct dict_row *row = dict_put(region, &channels, name, &made);

@@ -16,7 +16,7 @@ struct step_call {
     struct world *world;
     uint32_t id, key;
     const struct resp_step *step;
-    struct visitor visitor;
+    struct redis_client_state visitor;
     char value[24], ttl[24];
     struct key_row *row;      /* NULL if the key was missing when the step began. */
     uint32_t position, depth; /* The key's last journal entry, and its depth. */

@@ -52,15 +52,16 @@ static struct reader reader_at(const struct region *region, const struct audienc
 }
 
 /* NULL: it is closed. */
-static struct visitor *reader_find(const struct world *world, uint32_t id, struct reader reader)
+static struct redis_client_state *reader_find(const struct world *world, uint32_t id,
+                                              struct reader reader)
 {
-    struct visitor *visitor = visitor_of(world, id, reader.connection);
+    struct redis_client_state *visitor = redis_client_state_of(world, id, reader.connection);
     return visitor != NULL && visitor->number == reader.number ? visitor : NULL;
 }
 
 /* False: it was there already, or the region is full. */
 static bool reader_add(struct region *region, struct dict *table, struct string name,
-                       const struct visitor *visitor)
+                       const struct redis_client_state *visitor)
 {
     const struct reader reader = {visitor->connection, visitor->number};
     bool made = false;
@@ -104,7 +105,7 @@ static void due_clear(struct region *region, struct tracked *tracked)
         vector_clear(region, &tracked->due);
 }
 
-struct tracker *tracker_need(struct world *world, uint32_t id, struct visitor *visitor)
+struct tracker *tracker_need(struct world *world, uint32_t id, struct redis_client_state *visitor)
 {
     struct visitors *visitors = &store_at(world, id)->visitors;
     if (visitors->tracked == 0)
@@ -116,7 +117,7 @@ struct tracker *tracker_need(struct world *world, uint32_t id, struct visitor *v
     return tracker_of(world, visitor);
 }
 
-void tracker_prefix_add(struct world *world, uint32_t id, struct visitor *visitor,
+void tracker_prefix_add(struct world *world, uint32_t id, struct redis_client_state *visitor,
                         struct string prefix)
 {
     bool made;
@@ -140,7 +141,7 @@ static void prefix_leave(struct region *region, struct dict *prefixes, struct st
 }
 
 /* It stays among the readers of keys until they change, or the last tracker goes. */
-void tracker_forget(struct world *world, uint32_t id, struct visitor *visitor)
+void tracker_forget(struct world *world, uint32_t id, struct redis_client_state *visitor)
 {
     struct region *region = &world->region;
     struct tracker *tracker = tracker_of(world, visitor);
@@ -258,7 +259,8 @@ static void keys_remember(const struct query *query)
 {
     struct world *world = query->world;
     struct tracked *tracked = tracked_of(world, query->id);
-    const struct visitor *visitor = visitor_of(world, query->id, query->visitor->connection);
+    const struct redis_client_state *visitor =
+        redis_client_state_of(world, query->id, query->visitor->connection);
     const struct tracker *tracker = tracker_of(world, visitor);
     if (tracker == NULL || (tracker->modes & TRACK_BCAST) != 0 ||
         (tracker->modes & (visitor->caching != 0 ? TRACK_OPTOUT : TRACK_OPTIN)) != 0)
@@ -300,7 +302,7 @@ void tracking_run(struct query *query)
 
 /* --- messages --------------------------------------------------------------------------------- */
 
-static void broken_say(struct world *world, uint32_t id, const struct visitor *visitor)
+static void broken_say(struct world *world, uint32_t id, const struct redis_client_state *visitor)
 {
     struct tracker *tracker = tracker_of(world, visitor);
     struct reply reply = {.world = world, .protocol = visitor->protocol};
@@ -319,7 +321,7 @@ static void broken_say(struct world *world, uint32_t id, const struct visitor *v
 static void invalidation_send(struct world *world, uint32_t id, struct reader reader,
                               const struct reply *names, uint32_t count)
 {
-    const struct visitor *visitor = reader_find(world, id, reader), *to = visitor;
+    const struct redis_client_state *visitor = reader_find(world, id, reader), *to = visitor;
     const struct tracker *tracker = tracker_of(world, visitor);
     if (tracker == NULL)
         return;
@@ -329,7 +331,7 @@ static void invalidation_send(struct world *world, uint32_t id, struct reader re
         broken_say(world, id, visitor);
         return;
     }
-    if (to->protocol == 2 && (tracker->redirect.number == 0 || !visitor_listens(to)))
+    if (to->protocol == 2 && (tracker->redirect.number == 0 || !redis_client_listens(to)))
         return;
     struct reply reply = {.world = world, .protocol = to->protocol};
     reply_push(&reply, to->protocol == 2 ? 3 : 2);

@@ -29,16 +29,17 @@ struct tracker {
 };
 
 /* NULL: tracking is off. */
-static inline struct tracker *tracker_of(const struct world *world, const struct visitor *visitor)
+static inline struct tracker *tracker_of(const struct world *world,
+                                         const struct redis_client_state *visitor)
 {
     return visitor == NULL || visitor->tracking == 0 ? NULL
                                                      : arena_at(&world->region, visitor->tracking);
 }
 /* Turns it on; NULL: the region is full. */
-struct tracker *tracker_need(struct world *world, uint32_t id, struct visitor *visitor);
-void tracker_prefix_add(struct world *world, uint32_t id, struct visitor *visitor,
+struct tracker *tracker_need(struct world *world, uint32_t id, struct redis_client_state *visitor);
+void tracker_prefix_add(struct world *world, uint32_t id, struct redis_client_state *visitor,
                         struct string prefix);
-void tracker_forget(struct world *world, uint32_t id, struct visitor *visitor);
+void tracker_forget(struct world *world, uint32_t id, struct redis_client_state *visitor);
 
 /* Runs a command, and remembers the keys that it reads.  Only while visitors.tracked is there. */
 void tracking_run(struct query *query);

@@ -16,7 +16,7 @@ static struct watched *watched_at(const struct world *world, uint32_t id, uint32
     return vector_at(&world->region, watched_of(world, id), i);
 }
 
-static struct visitor *watcher(const struct world *world, const struct watched *row)
+static struct redis_client_state *watcher(const struct world *world, const struct watched *row)
 {
     return arena_at(&world->region, row->visitor);
 }
@@ -29,7 +29,7 @@ static bool time_is_over(const struct world *world, uint32_t id, uint32_t key)
     return expire_ms != 0 && expire_ms <= world->now_ns / MS_NS;
 }
 
-static void unwatch(struct world *world, uint32_t id, struct visitor *visitor)
+static void unwatch(struct world *world, uint32_t id, struct redis_client_state *visitor)
 {
     struct vector *watched = watched_of(world, id);
     visitor->touched = 0;
@@ -115,7 +115,7 @@ static bool watches_expired(const struct query *query)
 /* --- the queue ----------------------------------------------------------------------------------
  */
 
-static void queue_forget(struct world *world, struct visitor *visitor)
+static void queue_forget(struct world *world, struct redis_client_state *visitor)
 {
     for (uint32_t i = 0; i < visitor->queue.count; i++) {
         const struct queued *queued = vector_at(&world->region, &visitor->queue, i);
@@ -126,7 +126,7 @@ static void queue_forget(struct world *world, struct visitor *visitor)
     visitor->multi = visitor->aborted = visitor->queued_flags = 0;
 }
 
-void transaction_forget(struct world *world, uint32_t id, struct visitor *visitor)
+void transaction_forget(struct world *world, uint32_t id, struct redis_client_state *visitor)
 {
     queue_forget(world, visitor);
     unwatch(world, id, visitor);
@@ -143,7 +143,7 @@ unsigned transaction_flags(const struct query *query)
 bool transaction_takes(struct query *query)
 {
     struct world *world = query->world;
-    struct visitor *visitor = query->visitor;
+    struct redis_client_state *visitor = query->visitor;
     if (visitor->multi != MULTI_QUEUES || (query->row->flags & COMMAND_AT_ONCE) != 0)
         return false;
     reply_status(query->reply, "QUEUED");
@@ -217,7 +217,7 @@ static void queued_run(struct query *exec, const struct queued *queued)
 void transaction_run(struct query *exec, uint32_t from)
 {
     struct world *world = exec->world;
-    struct visitor *visitor = exec->visitor;
+    struct redis_client_state *visitor = exec->visitor;
     for (uint32_t i = from; i < visitor->queue.count && store_is_up(world, exec->id); i++) {
         queued_run(exec, vector_at(&world->region, &visitor->queue, i));
         if (store_at(world, exec->id)->tools.stuck == STUCK_NEW) {
@@ -232,7 +232,7 @@ void transaction_run(struct query *exec, uint32_t from)
 void redis_exec(struct query *query)
 {
     struct world *world = query->world;
-    struct visitor *visitor = query->visitor;
+    struct redis_client_state *visitor = query->visitor;
     if (visitor->multi == 0) {
         reply_error(query->reply, "ERR EXEC without MULTI");
         return;

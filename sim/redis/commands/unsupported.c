@@ -18,5 +18,5 @@ void missing_note(struct world *world, uint32_t id, const struct string *words, 
         return;
     for (char *c = name; *c != '\0'; c++)
         *c = (char)(*c == '|' ? ' ' : *c >= 'a' && *c <= 'z' ? *c - 'a' + 'A' : *c);
-    served_miss(world, id, name);
+    external_ports_miss(world, id, name);
 }

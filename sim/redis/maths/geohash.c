@@ -9,7 +9,7 @@
 #define EARTH_METERS   6372797.560856 /* its radius */
 #define MERCATOR_MOST  20037726.37
 
-static const double unit_meters[GLOBE_UNITS] = {1, 1000, 0.3048, 1609.34};
+static const double unit_meters[GEOHASH_UNITS] = {1, 1000, 0.3048, 1609.34};
 
 static double magnitude(double x)
 {
@@ -38,7 +38,7 @@ static uint64_t slice_middle(uint32_t slice, double most)
     return bits_of_double(middle > most ? most : middle);
 }
 
-static struct cell cell_of(struct globe_point point, double latitude_most, uint32_t steps)
+static struct cell cell_of(struct geohash_point point, double latitude_most, uint32_t steps)
 {
     return (struct cell){slice_of(point.longitude, LONGITUDE_MOST, steps),
                          slice_of(point.latitude, latitude_most, steps), steps};
@@ -61,19 +61,19 @@ static struct cell cell_moved(struct cell cell, int east, int north)
     return cell;
 }
 
-bool globe_has(struct globe_point point)
+bool geohash_has(struct geohash_point point)
 {
     return magnitude(double_of_bits(point.longitude)) <= LONGITUDE_MOST &&
            magnitude(double_of_bits(point.latitude)) <= LATITUDE_MOST;
 }
 
-int64_t globe_hash(struct globe_point point)
+int64_t geohash_hash(struct geohash_point point)
 {
     return cell_hash(cell_of(point, LATITUDE_MOST, STEPS));
 }
 
 /* ZADD may have given any score: those that are no hash are converted as x86-64 does it. */
-int64_t globe_whole(uint64_t score)
+int64_t geohash_whole(uint64_t score)
 {
     double number = double_of_bits(score);
     if (number >= 0x1p63)
@@ -81,23 +81,23 @@ int64_t globe_whole(uint64_t score)
     return number < -0x1p63 ? INT64_MIN : (int64_t)number;
 }
 
-struct globe_point globe_point_of(uint64_t score)
+struct geohash_point geohash_point_of(uint64_t score)
 {
-    uint64_t hash = (uint64_t)globe_whole(score);
+    uint64_t hash = (uint64_t)geohash_whole(score);
     uint32_t x = 0, y = 0;
     for (uint32_t bit = 0; bit < 32; bit++, hash >>= 2) {
         x |= (uint32_t)(hash >> 1 & 1) << bit;
         y |= (uint32_t)(hash & 1) << bit;
     }
-    return (struct globe_point){slice_middle(x, LONGITUDE_MOST), slice_middle(y, LATITUDE_MOST)};
+    return (struct geohash_point){slice_middle(x, LONGITUDE_MOST), slice_middle(y, LATITUDE_MOST)};
 }
 
-void globe_letters(struct globe_point point, char letters[GLOBE_LETTERS])
+void geohash_letters(struct geohash_point point, char letters[GEOHASH_LETTERS])
 {
     int64_t hash = cell_hash(cell_of(point, 90, STEPS));
-    for (uint32_t i = 0; i + 1 < GLOBE_LETTERS; i++)
+    for (uint32_t i = 0; i + 1 < GEOHASH_LETTERS; i++)
         letters[i] = "0123456789bcdefghjkmnpqrstuvwxyz"[hash >> (2 * STEPS - 5 - 5 * i) & 31];
-    letters[GLOBE_LETTERS - 1] = '0';
+    letters[GEOHASH_LETTERS - 1] = '0';
 }
 
 /* --- distances -------------------------------------------------------------------------------- */
@@ -107,13 +107,13 @@ static double radians(uint64_t degrees)
     return double_of_bits(degrees) * RADIAN;
 }
 
-static double meters_north(struct globe_point one, struct globe_point other)
+static double meters_north(struct geohash_point one, struct geohash_point other)
 {
     return EARTH_METERS * magnitude(radians(other.latitude) - radians(one.latitude));
 }
 
 /* The haversine formula. */
-static double meters_between(struct globe_point one, struct globe_point other)
+static double meters_between(struct geohash_point one, struct geohash_point other)
 {
     double from = radians(one.latitude), to = radians(other.latitude);
     double east = sine((radians(other.longitude) - radians(one.longitude)) / 2);
@@ -124,31 +124,31 @@ static double meters_between(struct globe_point one, struct globe_point other)
            arc_sine(square_root(north * north + cosine(from) * cosine(to) * east * east));
 }
 
-uint64_t globe_meters(struct globe_point one, struct globe_point other)
+uint64_t geohash_meters(struct geohash_point one, struct geohash_point other)
 {
     return bits_of_double(meters_between(one, other));
 }
 
-uint64_t globe_in_unit(uint64_t meters, enum globe_unit unit)
+uint64_t geohash_in_unit(uint64_t meters, enum geohash_unit unit)
 {
     return bits_of_double(double_of_bits(meters) / unit_meters[unit]);
 }
 
 /* From 2^52 on a double has no fraction, so the sum rounds it away. */
-uint64_t globe_ten_thousandths(uint64_t distance)
+uint64_t geohash_ten_thousandths(uint64_t distance)
 {
     return (uint64_t)(double_of_bits(distance) * 10000 + 0x1p52) - (1ull << 52);
 }
 
-bool globe_within(const struct globe_shape *shape, struct globe_point point, uint64_t *meters)
+bool geohash_within(const struct geohash_shape *shape, struct geohash_point point, uint64_t *meters)
 {
     double width = double_of_bits(shape->width) * unit_meters[shape->unit];
     double height = double_of_bits(shape->height) * unit_meters[shape->unit];
-    const struct globe_point abreast = {shape->middle.longitude, point.latitude};
+    const struct geohash_point abreast = {shape->middle.longitude, point.latitude};
     if (shape->is_box && (meters_north(point, shape->middle) > height / 2 ||
                           meters_between(point, abreast) > width / 2))
         return false;
-    *meters = globe_meters(shape->middle, point);
+    *meters = geohash_meters(shape->middle, point);
     return shape->is_box || double_of_bits(*meters) <= width;
 }
 
@@ -159,13 +159,13 @@ struct bounds {
 };
 
 /* From the middle to an edge, in the shape's unit. */
-static double reach(const struct globe_shape *shape, uint64_t size)
+static double reach(const struct geohash_shape *shape, uint64_t size)
 {
     return double_of_bits(size) / (shape->is_box ? 2 : 1);
 }
 
 /* Cells about as large as the shape; towards the poles they are narrow, so larger ones. */
-static uint32_t steps_for(const struct globe_shape *shape)
+static uint32_t steps_for(const struct geohash_shape *shape)
 {
     double x = reach(shape, shape->width), y = reach(shape, shape->height);
     double meters = (shape->is_box ? square_root(x * x + y * y) : x) * unit_meters[shape->unit];
@@ -177,7 +177,7 @@ static uint32_t steps_for(const struct globe_shape *shape)
 }
 
 /* A shape spans the most longitudes at the edge that is nearer to a pole. */
-static struct bounds shape_bounds(const struct globe_shape *shape)
+static struct bounds shape_bounds(const struct geohash_shape *shape)
 {
     double x = double_of_bits(shape->middle.longitude), y = double_of_bits(shape->middle.latitude);
     double unit = unit_meters[shape->unit];
@@ -196,11 +196,12 @@ static struct bounds cells_bounds(struct cell low, struct cell high)
                            slice_begin(high.y + 1, LATITUDE_MOST, low.steps)};
 }
 
-uint32_t globe_cover(const struct globe_shape *shape, struct globe_range ranges[GLOBE_CELLS])
+uint32_t geohash_cover(const struct geohash_shape *shape,
+                       struct geohash_range ranges[GEOHASH_CELLS])
 {
     /* East and north.  An answer that is not sorted has its members in this order. */
-    static const int moves[GLOBE_CELLS][2] = {{0, 0}, {0, 1},  {0, -1}, {1, 0},  {-1, 0},
-                                              {1, 1}, {-1, 1}, {1, -1}, {-1, -1}};
+    static const int moves[GEOHASH_CELLS][2] = {{0, 0}, {0, 1},  {0, -1}, {1, 0},  {-1, 0},
+                                                {1, 1}, {-1, 1}, {1, -1}, {-1, -1}};
     struct cell cell = cell_of(shape->middle, LATITUDE_MOST, steps_for(shape));
     struct bounds wanted = {0};
     if (cell.steps > 1) {
@@ -212,7 +213,7 @@ uint32_t globe_cover(const struct globe_shape *shape, struct globe_range ranges[
     }
     struct bounds own = cells_bounds(cell, cell);
     uint32_t count = 0, spare = 2 * (STEPS - cell.steps);
-    for (uint32_t i = 0; i < GLOBE_CELLS; i++) {
+    for (uint32_t i = 0; i < GEOHASH_CELLS; i++) {
         int east = moves[i][0], north = moves[i][1];
         bool needless =
             (north < 0 && own.south < wanted.south) || (north > 0 && own.north > wanted.north) ||
@@ -221,7 +222,7 @@ uint32_t globe_cover(const struct globe_shape *shape, struct globe_range ranges[
         /* Around the earth two neighbours can be the same cell. */
         if ((needless && cell.steps > 1) || (count > 1 && ranges[count - 1].low == hash << spare))
             continue;
-        ranges[count++] = (struct globe_range){hash << spare, (hash + 1) << spare};
+        ranges[count++] = (struct geohash_range){hash << spare, (hash + 1) << spare};
     }
     return count;
 }

@@ -206,12 +206,12 @@ uint64_t store_at_risk_next(struct world *world, uint32_t id)
     bool power = component_at(world, component_at(world, id)->machine)->up;
     if (is_down(world, id))
         return store_at_risk(world, id, power ? STAGE_KILL : STAGE_POWER);
-    switch (coming_fault(world, id)) {
-    case COMING_KILL:
+    switch (next_fault_fault(world, id)) {
+    case NEXT_FAULT_KILL:
         return store_at_risk(world, id, STAGE_KILL);
-    case COMING_CUT:
+    case NEXT_FAULT_CUT:
         return store_at_risk_cut(world, id);
-    case COMING_DESTROY:
+    case NEXT_FAULT_DESTROY:
         return store_at_risk(world, id, STAGE_DISK);
     default:
         return store_at_risk(world, id, STAGE_POWER);

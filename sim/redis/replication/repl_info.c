@@ -133,7 +133,7 @@ uint32_t repl_named(const struct world *world, const char *name, int64_t port)
 
 uint32_t repl_called(const struct query *query, const char *host, int64_t port)
 {
-    uint32_t served = served_component(query->world, (uint16_t)port);
+    uint32_t served = external_ports_component(query->world, (uint16_t)port);
     bool outside = strcmp(host, "127.0.0.1") == 0 || text_same_key(host, "localhost");
     if (query->visitor->connection != 0 && outside && served != 0)
         return component_at(query->world, served)->kind == KIND_STORE ? served : 0;

@@ -221,7 +221,7 @@ static void stream_heard(struct world *world, uint32_t id, const struct message 
                                      [RESP_STREAM_POST - RESP_COMMAND] = REPL_POST};
     if (message->type < RESP_COMMAND || message->type > RESP_STREAM_POST)
         return;
-    ref post = post_of(message);
+    ref post = bus_message_of(message);
     const struct repl_item item = {.from = post != 0 ? post : (uint32_t)message->stream.first,
                                    .to = (uint32_t)message->stream.last,
                                    .bytes = message->bytes,

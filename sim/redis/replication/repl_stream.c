@@ -64,7 +64,7 @@ static bool ring_grow(struct world *world, struct repl_backlog *backlog)
 static void item_forget(struct world *world, struct repl_item *item)
 {
     if (item->kind == REPL_POST && item->from != 0)
-        post_leave(world, item->from);
+        bus_message_leave(world, item->from);
     *item = (struct repl_item){0};
 }
 
@@ -147,7 +147,7 @@ void repl_push(struct world *world, uint32_t id, const struct repl_item *item)
         return;
     *item_at(world, backlog, backlog->next++) = *item;
     if (item->kind == REPL_POST && item->from != 0)
-        post_keep(world, item->from);
+        bus_message_keep(world, item->from);
     backlog->bytes += item->bytes;
     repl->offset += item->bytes;
     for (uint32_t i = 0; i < repl->replicas.count; i++) {
@@ -201,7 +201,7 @@ static bool item_send(struct world *world, uint32_t id, struct replica *replica,
         item_at(world, &store_at(world, id)->repl.backlog, replica->item);
     struct message message = {.bytes = item->bytes, .type = types[item->kind]};
     if (item->kind == REPL_POST)
-        post_carry(&message, item->from);
+        bus_message_carry(&message, item->from);
     else
         message.stream.first = item->from, message.stream.last = item->to;
     bool sent = last ? tcp_send(world, replica->connection, id, &message)

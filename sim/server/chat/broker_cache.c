@@ -22,7 +22,7 @@ static void evict_oldest(struct world *world, struct broker_cache *cache)
 {
     const uint32_t entry = row_queue_pop(entry_links(world, cache), &cache->order);
     const struct cache_entry *oldest = entry_at(world, cache, entry);
-    *audience_word(world, &cache->rooms, oldest->audience, oldest->first_seat) = 0;
+    *connected_users_word(world, &cache->rooms, oldest->audience, oldest->first_seat) = 0;
     rows_give(&world->region, &cache->entries, sizeof(struct cache_entry), entry);
     cache->count--;
 }
@@ -30,13 +30,13 @@ static void evict_oldest(struct world *world, struct broker_cache *cache)
 bool broker_cache_add(struct world *world, struct broker_cache *cache, struct ws_who room,
                       uint64_t max_rooms)
 {
-    const uint32_t audience = audience_need(world, &cache->rooms, room);
-    if (audience == 0 || *audience_word(world, &cache->rooms, audience, room.number) != 0)
+    const uint32_t audience = connected_users_need(world, &cache->rooms, room);
+    if (audience == 0 || *connected_users_word(world, &cache->rooms, audience, room.number) != 0)
         return false;
     const uint32_t entry = rows_take(&world->region, &cache->entries, sizeof(struct cache_entry));
     if (entry == 0)
         return false; /* The region is full, so the world stops. */
-    *audience_word(world, &cache->rooms, audience, room.number) = 1;
+    *connected_users_word(world, &cache->rooms, audience, room.number) = 1;
     *entry_at(world, cache, entry) =
         (struct cache_entry){.audience = audience, .first_seat = room.number};
     row_queue_push(entry_links(world, cache), &cache->order, entry);

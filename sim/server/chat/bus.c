@@ -115,12 +115,12 @@ void bus_publish_job(struct world *world, uint32_t id, uint32_t job)
 {
     struct server *v = server_of(world, id);
     ref post = job_at(world, v, job)->post;
-    const struct post *said = post_at(world, post);
+    const struct bus_message *said = bus_message_at(world, post);
     struct call_request request = {
         .target = server_target_index(POOL_BUS),
         .message = {.bytes = resp_request_bytes(RESP_POST, said->room.first, said->body),
                     .type = RESP_POST}};
-    post_carry(&request.message, post);
+    bus_message_carry(&request.message, post);
     if (bus_is_topic(world, bus_names(world, id))) {
         request.flags = CALL_DELEGATED;
         job_push(world, v, &v->publishing, job);

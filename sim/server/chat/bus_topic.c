@@ -39,12 +39,12 @@ void bus_topic_look(struct world *world, uint32_t id)
 /* All servers that read the topic will get it. */
 static void all_will_read(struct world *world, uint32_t id, const struct topic_owed *what)
 {
-    uint32_t root = log_root(world, component_named(world, topic_names(world, id), 0));
+    uint32_t root = kafka_broker_root(world, component_named(world, topic_names(world, id), 0));
     for (uint32_t other = 0; (other = component_next(world, other, KIND_SERVER)) != 0;) {
         uint32_t hears = component_named(world, subscription_names(world, other), 0);
         struct server *v = server_of(world, other);
         if (v->subscription.state == SUBSCRIPTION_STANDS && v->topic.reads != 0 && hears != 0 &&
-            log_root(world, hears) == root)
+            kafka_broker_root(world, hears) == root)
             topic_owes(world, &v->topic, what);
     }
 }
@@ -55,11 +55,11 @@ static void records_ended(const struct sender *sender, struct producer_result *r
     uint32_t index = result->first;
     for (struct producer_record record; producer_pop(sender, result, &record); index++) {
         if (result->error != 0)
-            post_fails(world, record.post, MISSED_BUS);
+            bus_message_fails(world, record.post, MISSED_BUS);
         else
             all_will_read(world, sender->id,
                           &(struct topic_owed){index, record.place, result->end, world->now_ns});
-        post_drop(world, record.post);
+        bus_message_drop(world, record.post);
     }
 }
 
@@ -116,15 +116,15 @@ void bus_topic_socket(struct world *world, uint32_t id, uint32_t socket, enum so
 static bool buffer_post(struct world *world, uint32_t id, ref post)
 {
     const struct sender sender = sender_of(world, id);
-    const struct producer_record record = {.value_bytes = post_at(world, post)->body,
+    const struct producer_record record = {.value_bytes = bus_message_at(world, post)->body,
                                            .keyed = 1,
                                            .post = post,
-                                           .key = post_at(world, post)->room.first,
+                                           .key = bus_message_at(world, post)->room.first,
                                            .since_ns = world->now_ns};
     if (view_partitions(&sender.producer->view) == 0 ||
         !producer_has_room(sender.producer, record.value_bytes))
         return false;
-    post_hold(world, post);
+    bus_message_hold(world, post);
     producer_send(&sender, &record);
     producer_flush(&sender);
     return true;

@@ -97,7 +97,7 @@ static bool message_acknowledge(struct world *world, uint32_t id, uint32_t job)
         return false;
     }
     if (j->post != 0)
-        post_fails(world, j->post, MISSED_RETURNED);
+        bus_message_fails(world, j->post, MISSED_RETURNED);
     else
         deliveries_missed(world, j->who.client, MISSED_RETURNED, j->room.count);
     work_over(world, id, job);

@@ -12,7 +12,7 @@ struct job;
 
 /* A word for each connection of a client, by its number: rooms are ranges of them.  In `audiences`
  * the channel of a WebSocket, 0: it has none; in `visitors` a login (sessions.c). */
-struct audience {
+struct connected_users {
     uint32_t client; /* ws_client_key; 0: a free row */
     uint32_t limit;
     ref words; /* u32[limit] */
@@ -21,11 +21,12 @@ struct audience {
 /* --- rooms.c ---------------------------------------------------------------------------------- */
 
 /* A row of `audiences` with a word for this connection; 0: the region is full. */
-uint32_t audience_need(struct world *world, struct rows *audiences, struct ws_who who);
-uint32_t audience_find(const struct world *world, const struct rows *audiences, uint32_t client);
+uint32_t connected_users_need(struct world *world, struct rows *audiences, struct ws_who who);
+uint32_t connected_users_find(const struct world *world, const struct rows *audiences,
+                              uint32_t client);
 /* NULL: there is none. */
-uint32_t *audience_word(const struct world *world, const struct rows *audiences, uint32_t audience,
-                        uint32_t number);
+uint32_t *connected_users_word(const struct world *world, const struct rows *audiences,
+                               uint32_t audience, uint32_t number);
 void audiences_clear(struct world *world, struct rows *audiences);
 
 /* --- sessions.c: who is logged in ---------------------------------------------------------------

@@ -175,7 +175,7 @@ static void job_blocks(struct world *world, uint32_t id, uint32_t job, uint32_t 
 static struct message frame_of(const struct world *world, const struct job *j,
                                const struct channel *s)
 {
-    bool counts = j->post == 0 || !post_has_reached(world, j->post, s->member);
+    bool counts = j->post == 0 || !bus_message_has_reached(world, j->post, s->member);
     struct ws_who who = {counts ? j->who.client : 0, s->member};
     return (struct message){.bytes = (uint32_t)ws_frame_bytes(j->body, false),
                             .type = WS_DELIVERY,
@@ -186,7 +186,7 @@ static struct message frame_of(const struct world *world, const struct job *j,
 static void frame_over(struct world *world, const struct job *j, const struct channel *s)
 {
     if (j->post != 0)
-        post_reaches(world, j->post, s->member);
+        bus_message_reaches(world, j->post, s->member);
 }
 
 /* To one of the room; false: the job waits for it. */
@@ -242,7 +242,7 @@ static void reader_missing(struct world *world, uint32_t id, uint32_t job)
 {
     const struct server *v = server_of(world, id);
     const struct job *j = job_at(world, v, job);
-    struct post *post = j->post != 0 ? post_at(world, j->post) : NULL;
+    struct bus_message *post = j->post != 0 ? bus_message_at(world, j->post) : NULL;
     if (post != NULL && post->first_server == 0)
         post->first_server = id;
     if (post != NULL && post->first_server != id)
@@ -384,9 +384,9 @@ void fanout_end(struct world *world, uint32_t id)
         const struct job *j = job_at(world, v, i);
         if (j->state == 0)
             continue;
-        post_fails(world, j->post, MISSED_SERVER);
+        bus_message_fails(world, j->post, MISSED_SERVER);
         if (j->post != 0)
-            post_drop(world, j->post);
+            bus_message_drop(world, j->post);
         else if (j->type == WS_TEXT)
             deliveries_missed(world, j->who.client, MISSED_SERVER, job_end(j) - j->at);
     }

@@ -7,13 +7,14 @@
 
 #define AUDIENCE_FIRST 16u
 
-static struct audience *row_of(const struct world *world, const struct rows *audiences,
-                               uint32_t audience)
+static struct connected_users *row_of(const struct world *world, const struct rows *audiences,
+                                      uint32_t audience)
 {
-    return rows_at(&world->region, audiences, sizeof(struct audience), audience);
+    return rows_at(&world->region, audiences, sizeof(struct connected_users), audience);
 }
 
-uint32_t audience_find(const struct world *world, const struct rows *audiences, uint32_t client)
+uint32_t connected_users_find(const struct world *world, const struct rows *audiences,
+                              uint32_t client)
 {
     for (uint32_t i = 1; i <= audiences->used; i++)
         if (row_of(world, audiences, i)->client == client)
@@ -21,17 +22,17 @@ uint32_t audience_find(const struct world *world, const struct rows *audiences, 
     return 0;
 }
 
-uint32_t *audience_word(const struct world *world, const struct rows *audiences, uint32_t audience,
-                        uint32_t number)
+uint32_t *connected_users_word(const struct world *world, const struct rows *audiences,
+                               uint32_t audience, uint32_t number)
 {
-    const struct audience *row = audience == 0 ? NULL : row_of(world, audiences, audience);
+    const struct connected_users *row = audience == 0 ? NULL : row_of(world, audiences, audience);
     return row == NULL || number > row->limit
                ? NULL
                : (uint32_t *)arena_at(&world->region, row->words) + (number - 1);
 }
 
 /* Room for this number; false when the region is full. */
-static bool audience_reach(struct world *world, struct audience *audience, uint32_t number)
+static bool audience_reach(struct world *world, struct connected_users *audience, uint32_t number)
 {
     uint32_t limit = audience->limit == 0 ? AUDIENCE_FIRST : audience->limit;
     while (limit < number)
@@ -48,11 +49,11 @@ static bool audience_reach(struct world *world, struct audience *audience, uint3
     return true;
 }
 
-uint32_t audience_need(struct world *world, struct rows *audiences, struct ws_who who)
+uint32_t connected_users_need(struct world *world, struct rows *audiences, struct ws_who who)
 {
-    uint32_t audience = audience_find(world, audiences, who.client);
+    uint32_t audience = connected_users_find(world, audiences, who.client);
     if (audience == 0) {
-        audience = rows_take(&world->region, audiences, sizeof(struct audience));
+        audience = rows_take(&world->region, audiences, sizeof(struct connected_users));
         if (audience == 0)
             return 0;
         row_of(world, audiences, audience)->client = who.client;
@@ -63,24 +64,24 @@ uint32_t audience_need(struct world *world, struct rows *audiences, struct ws_wh
 void audiences_clear(struct world *world, struct rows *audiences)
 {
     for (uint32_t i = 1; i <= audiences->used; i++) {
-        const struct audience *audience = row_of(world, audiences, i);
+        const struct connected_users *audience = row_of(world, audiences, i);
         if (audience->words != 0)
             arena_give(&world->region, audience->words,
                        (uint64_t)audience->limit * sizeof(uint32_t));
     }
-    rows_clear(&world->region, audiences, sizeof(struct audience));
+    rows_clear(&world->region, audiences, sizeof(struct connected_users));
 }
 
 void room_join(struct world *world, uint32_t id, uint32_t channel, struct ws_who who)
 {
     struct server *v = server_of(world, id);
-    uint32_t audience = audience_need(world, &v->audiences, who);
+    uint32_t audience = connected_users_need(world, &v->audiences, who);
     if (audience == 0)
         return;
     struct channel *s = channel_at(world, v, channel);
     s->audience = audience;
     s->member = who.number;
-    uint32_t *seat = audience_word(world, &v->audiences, audience, who.number);
+    uint32_t *seat = connected_users_word(world, &v->audiences, audience, who.number);
     s->earlier = *seat;
     *seat = channel;
 }
@@ -91,7 +92,7 @@ void room_leave(struct world *world, uint32_t id, uint32_t channel)
 {
     struct server *v = server_of(world, id);
     const struct channel *s = channel_at(world, v, channel);
-    uint32_t *seat = audience_word(world, &v->audiences, s->audience, s->member);
+    uint32_t *seat = connected_users_word(world, &v->audiences, s->audience, s->member);
     while (seat != NULL && *seat != 0 && *seat != channel)
         seat = &channel_at(world, v, *seat)->earlier;
     if (seat != NULL && *seat == channel)
@@ -101,7 +102,7 @@ void room_leave(struct world *world, uint32_t id, uint32_t channel)
 uint32_t room_channel(const struct world *world, const struct server *v, uint32_t row,
                       uint32_t number)
 {
-    const uint32_t *seat = audience_word(world, &v->audiences, row, number);
+    const uint32_t *seat = connected_users_word(world, &v->audiences, row, number);
     return seat == NULL ? 0 : *seat;
 }
 
@@ -110,7 +111,7 @@ uint32_t room_channel(const struct world *world, const struct server *v, uint32_
 bool server_seats(const struct world *world, uint32_t id, uint32_t client, uint32_t number)
 {
     const struct server *v = server_of(world, id);
-    uint32_t row = audience_find(world, &v->audiences, ws_client_key(world, client));
+    uint32_t row = connected_users_find(world, &v->audiences, ws_client_key(world, client));
     return row != 0 && room_channel(world, v, row, number) != 0;
 }
 
@@ -118,7 +119,7 @@ void server_holds(const struct world *world, uint32_t id, uint32_t client, uint6
                   struct ws_room room, bool *waits)
 {
     const struct server *v = server_of(world, id);
-    uint32_t row = audience_find(world, &v->audiences, ws_client_key(world, client));
+    uint32_t row = connected_users_find(world, &v->audiences, ws_client_key(world, client));
     for (uint32_t i = 1; i <= v->jobs.used && row != 0; i++) {
         const struct job *j = job_at(world, v, i);
         if (j->state == 0 || j->type != WS_TEXT || j->post != 0 || j->audience != row ||

@@ -85,7 +85,7 @@ void stomp_broadcast(struct world *world, uint32_t id, uint32_t job)
     struct server *server = server_of(world, id);
     struct job *message = job_at(world, server, job);
     const uint32_t client = message->post != 0
-                                ? post_at(world, message->post)->audience
+                                ? bus_message_at(world, message->post)->audience
                                 : audience_at(world, server, message->audience)->client;
     uint64_t scan_ns = 0;
     if (broker_cache_add(world, &server->stomp.cache, (struct ws_who){client, message->room.first},
@@ -146,7 +146,7 @@ static uint32_t take_slice(struct world *world, struct server *server)
     slice->end = rest->at;
     channel_at(world, server, slice->channel)->jobs++;
     if (slice->post != 0)
-        post_hold(world, slice->post);
+        bus_message_hold(world, slice->post);
     return job;
 }
 

@@ -280,7 +280,7 @@ static void subscription_take(struct world *world, uint32_t id, ref post)
     uint32_t job = rows_take(&world->region, &v->jobs, sizeof(struct job));
     if (job == 0)
         return; /* the region is full: the world stops */
-    const struct post *p = post_at(world, post);
+    const struct bus_message *p = bus_message_at(world, post);
     *job_at(world, v, job) =
         (struct job){.channel = v->subscription.channel,
                      .type = RESP_PUSHED,
@@ -290,9 +290,9 @@ static void subscription_take(struct world *world, uint32_t id, ref post)
                      .room = p->room,
                      .sent_ns = p->sent_ns,
                      .body = p->body,
-                     .audience = audience_find(world, &v->audiences, p->audience),
+                     .audience = connected_users_find(world, &v->audiences, p->audience),
                      .post = post};
-    post_hold(world, post);
+    bus_message_hold(world, post);
     channel_at(world, v, v->subscription.channel)->jobs++;
     v->subscription.job = job;
     trace(world, id, TRACE_BUS_HEARD, p->number, ws_client_of(world, p->who.client));
@@ -308,7 +308,7 @@ static bool subscription_hear(struct world *world, uint32_t id, ref *post)
     if (server_of(world, id)->topic.reads != 0) {
         if (!topic_read(world, &server_of(world, id)->topic, post))
             return false;
-        post_carry(&message, *post);
+        bus_message_carry(&message, *post);
         payload_drop(world, &message);                      /* in hand until the event is over */
         if (server_of(world, id)->topic.records.count == 0) /* poll() fetches again at once. */
             bus_topic_look(world, id);
@@ -320,7 +320,7 @@ static bool subscription_hear(struct world *world, uint32_t id, ref *post)
         return heard;
     }
     bool heard = tcp_receive(world, s->on.socket, id, &message);
-    *post = heard ? post_of(&message) : 0;
+    *post = heard ? bus_message_of(&message) : 0;
     return heard;
 }
 

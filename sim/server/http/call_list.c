@@ -327,13 +327,14 @@ static void steps_compile(struct world *world, uint32_t id, const struct call_li
         .cache_ttl_ns = parameter_get(world, id, SERVER_CACHE_TTL),
         .cold = parameter_get(world, id, SERVER_COLD),
         .single_flight = parameter_get(world, id, SERVER_SINGLE_FLIGHT) != 0,
-        .cache_breaker = cached && parameter_get(world, id, SERVER_CURES + CURE_BREAKER) != 0 &&
+        .cache_breaker = cached &&
+                         parameter_get(world, id, SERVER_CURES + MITIGATION_BREAKER) != 0 &&
                          parameter_get(world, id, SERVER_CACHE_BREAKER) != 0};
     bool to_queue =
         bus_is_topic(world, publish) || call_is_exchange(world, component_named(world, publish, 0));
     shorthand_compile(world, id, &options,
                       to_queue && server_of(world, id)->route == 0 ? publish : "");
-    for (uint32_t i = 0; i < list->count && cures_are_on(world, id); i++)
+    for (uint32_t i = 0; i < list->count && mitigations_are_on(world, id); i++)
         if (!list->at[i].at_start)
             call_target_gate(world, id, i + 1);
     if (options.cache_breaker)

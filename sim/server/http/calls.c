@@ -272,7 +272,7 @@ bool calls_settle(struct world *world, uint32_t id)
     struct server *v = server_of(world, id);
     struct call_result result;
     /* The bus has its turn after the mitigations and the targets of `calls=`. */
-    if (v->publishing.count != 0 && !cure_has_next(world, id) &&
+    if (v->publishing.count != 0 && !mitigation_has_next(world, id) &&
         v->calls.waiting - 1 >= CALLS_MOST && bus_topic_settle(world, id))
         return true;
     if (calls_have_work(world, id) && calls_next(world, id, &result)) {

@@ -11,8 +11,8 @@
 
 /* Traces record a parameter's index, so new parameters come last to keep existing digests. */
 #define SERVER_CURES              (SERVER_POOL + POOL_PARAMETERS)
-#define SERVER_RETRY              (SERVER_CURES + CURE_PARAMETERS)
-#define SERVER_RETRY_ATTEMPTS     (SERVER_RETRY + CURE_RETRY_PARAMETERS)
+#define SERVER_RETRY              (SERVER_CURES + MITIGATION_PARAMETERS)
+#define SERVER_RETRY_ATTEMPTS     (SERVER_RETRY + MITIGATION_RETRY_PARAMETERS)
 #define SERVER_CACHE_TIMEOUT      (SERVER_RETRY_ATTEMPTS + 1)
 #define SERVER_CACHE_BREAKER      (SERVER_CACHE_TIMEOUT + 1)
 #define SERVER_REPLICAS           (SERVER_CACHE_BREAKER + 1)

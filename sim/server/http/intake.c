@@ -51,13 +51,13 @@ COLD static void frame_got(struct world *world, uint32_t id, struct job *j,
     j->body = ws_data_bytes(message->bytes, true);
     const struct server *v = server_of(world, id);
     if (v->usual.publishes || v->usual.subscribes) {
-        const struct post post = {.audience = audience_at(world, v, j->audience)->client,
-                                  .body = (uint32_t)j->body,
-                                  .who = j->who,
-                                  .room = j->room,
-                                  .number = j->number,
-                                  .sent_ns = j->sent_ns};
-        j->post = post_new(world, &post);
+        const struct bus_message post = {.audience = audience_at(world, v, j->audience)->client,
+                                         .body = (uint32_t)j->body,
+                                         .who = j->who,
+                                         .room = j->room,
+                                         .number = j->number,
+                                         .sent_ns = j->sent_ns};
+        j->post = bus_message_new(world, &post);
     }
     server_of(world, id)->messages_in++;
     trace(world, id, TRACE_MESSAGE_GOT, j->number, ws_client_of(world, j->who.client));
@@ -89,9 +89,9 @@ void work_request(struct world *world, uint32_t id, uint32_t channel, const stru
     j->type = request->type;
     j->since_ns = world->now_ns;
     j->audience = s->audience;
-    j->post = post_of(request);
+    j->post = bus_message_of(request);
     if (j->post != 0)
-        post_hold(world, j->post);
+        bus_message_hold(world, j->post);
     channel_busy(world, id, channel);
     s->jobs++;
     bool frame = (s->flags & CHANNEL_WS) != 0;

@@ -60,9 +60,9 @@ uint32_t sessions_look(struct world *world, uint32_t id, struct job *job)
     if (!text_same_key(place_of(world, id), "memory"))
         return 0;
     const struct ws_who last = {job->visitor.client, job->visitor.number * LOGINS};
-    uint32_t row = begins ? audience_need(world, &v->visitors, last)
-                          : audience_find(world, &v->visitors, last.client);
-    uint32_t *logins = audience_word(world, &v->visitors, row, last.number);
+    uint32_t row = begins ? connected_users_need(world, &v->visitors, last)
+                          : connected_users_find(world, &v->visitors, last.client);
+    uint32_t *logins = connected_users_word(world, &v->visitors, row, last.number);
     if (logins == NULL)
         return status_of(world, id, job, false);
     logins -= BEGUN_LAST;

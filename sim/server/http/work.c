@@ -150,9 +150,9 @@ COLD static void message_over(struct world *world, uint32_t id, uint32_t job, ui
 {
     const struct job *j = job_at(world, server_of(world, id), job);
     if (status != 200)
-        post_fails(world, j->post, j->stage == STAGE_BUS ? MISSED_BUS : MISSED_FAILED);
+        bus_message_fails(world, j->post, j->stage == STAGE_BUS ? MISSED_BUS : MISSED_FAILED);
     else if (!server_of(world, id)->usual.publishes && !server_has_steps(server_of(world, id)))
-        post_fails(world, j->post, MISSED_BUS);
+        bus_message_fails(world, j->post, MISSED_BUS);
     work_over(world, id, job);
 }
 
@@ -161,7 +161,7 @@ COLD static void job_finish(struct world *world, uint32_t id, uint32_t job, uint
 {
     const struct job *j = job_at(world, server_of(world, id), job);
     if (j->type == HTTP_REQUEST && !server_of(world, id)->usual.publishes)
-        post_fails(world, j->post, MISSED_BUS);
+        bus_message_fails(world, j->post, MISSED_BUS);
     if (j->type != WS_TEXT && status == 200)
         status = spoiled_status(world, id);
     bool upgrades = parameter_get(world, id, SERVER_WEBSOCKET) != 0;
@@ -467,7 +467,7 @@ void work_over(struct world *world, uint32_t id, uint32_t job)
     subscription_goes_on(world, id, job);
     rows_give(&world->region, &v->jobs, sizeof(struct job), job);
     if (post != 0)
-        post_drop(world, post);
+        bus_message_drop(world, post);
     channel_job_over(world, id, channel);
 }
 

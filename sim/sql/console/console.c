@@ -11,7 +11,7 @@ struct signal_sent {
     uint32_t session, pid, terminates;
 };
 
-void tell_signal(struct tell *tell, uint32_t session, bool terminates)
+void console_signal(struct console *tell, uint32_t session, bool terminates)
 {
     struct signal_sent *signal = vector_push(&tell->world->region, &tell->signals, sizeof *signal);
     uint32_t pid = sql_session(tell->world, sql_of(tell->world, tell->id), session)->pid;
@@ -21,7 +21,7 @@ void tell_signal(struct tell *tell, uint32_t session, bool terminates)
 }
 
 /* MySQL closes the connection of a killed thread without a word. */
-static void signals_send(struct tell *tell)
+static void signals_send(struct console *tell)
 {
     struct world *world = tell->world;
     for (uint32_t i = 0; i < tell->signals.count; i++) {
@@ -37,38 +37,39 @@ static void signals_send(struct tell *tell)
     vector_clear(&world->region, &tell->signals);
 }
 
-bool tell_done(struct tell *tell, const char *tag)
+bool console_done(struct console *tell, const char *tag)
 {
     text_printf(tell->answer, "%s\n", tell->mysql ? "Query OK, 0 rows affected" : tag);
     tell->has_acted = true;
     return true;
 }
 
-void tell_note(struct tell *tell, const char *error, const char *advice, const char *name)
+void console_note(struct console *tell, const char *error, const char *advice, const char *name)
 {
     const char *const arguments[4] = {tell->mariadb ? "MariaDB 10.11" : "MySQL 8.4", error, advice,
                                       name};
     text_add_template(tell->answer, "-- Note: {0} returns ERROR {1} here; {2} {3}\n", arguments);
 }
 
-static bool select_run(struct tell *tell)
+static bool select_run(struct console *tell)
 {
     struct query query = {.tell = tell, .limit = UINT64_MAX};
     return query_read(&query) && query_answer(&query);
 }
 
 /* SHOW is a SELECT of all of a view; LIKE is about its first column. */
-static bool view_show(struct tell *tell, const char *name)
+static bool view_show(struct console *tell, const char *name)
 {
-    struct query query = {.tell = tell, .view = tell_view(tell, name), .limit = UINT64_MAX};
+    struct query query = {.tell = tell, .view = console_view(tell, name), .limit = UINT64_MAX};
     if (!query_all_columns(&query))
         return false;
-    if (tell_takes(tell, "LIKE") && (tell->token.type == TOKEN_STRING || tell_fail_syntax(tell)))
+    if (console_takes(tell, "LIKE") &&
+        (tell->token.type == TOKEN_STRING || console_fail_syntax(tell)))
         query.where =
             query_node(&query, NODE_LIKE, query.columns.at[0].node, query_expression(&query));
-    else if (tell_takes(tell, "WHERE"))
+    else if (console_takes(tell, "WHERE"))
         query.where = query_expression(&query);
-    if (tell->failed || !tell_ends(tell))
+    if (tell->failed || !console_ends(tell))
         return false;
     /* As one row these are wider than any screen: people always ask for them with \G. */
     tell->vertical =
@@ -76,7 +77,7 @@ static bool view_show(struct tell *tell, const char *name)
     return query_answer(&query);
 }
 
-static bool mysql_show(struct tell *tell)
+static bool mysql_show(struct console *tell)
 {
     static const struct {
         const char *words, *view;
@@ -93,132 +94,134 @@ static bool mysql_show(struct tell *tell)
                  {"MASTER STATUS", "binlog status", IN_MARIADB, "SHOW BINARY LOG STATUS"},
                  {"BINLOG STATUS", "binlog status", IN_MARIADB, "SHOW BINARY LOG STATUS"},
                  {"BINARY LOG STATUS", "binlog status", IN_MYSQL, "SHOW BINLOG STATUS"}};
-    if (tell_is_one_of(tell, "GLOBAL SESSION FULL"))
-        tell_next(tell);
+    if (console_is_one_of(tell, "GLOBAL SESSION FULL"))
+        console_next(tell);
     for (size_t i = 0; i < sizeof shows / sizeof shows[0]; i++) {
-        if (!tell_takes(tell, shows[i].words))
+        if (!console_takes(tell, shows[i].words))
             continue;
         const bool shown = view_show(tell, shows[i].view);
-        if (shown && !tell_is_in(tell, shows[i].in))
-            tell_note(tell, "1064 (42000)", "use", shows[i].instead);
+        if (shown && !console_is_in(tell, shows[i].in))
+            console_note(tell, "1064 (42000)", "use", shows[i].instead);
         return shown;
     }
-    return tell_fail_syntax(tell);
+    return console_fail_syntax(tell);
 }
 
-static bool postgres_show(struct tell *tell)
+static bool postgres_show(struct console *tell)
 {
     struct query query = {.tell = tell, .limit = UINT64_MAX, .columns.count = 1};
-    if (tell_takes(tell, "ALL"))
+    if (console_takes(tell, "ALL"))
         return view_show(tell, "pg_settings");
     query.columns.at[0].node = query_node(&query, NODE_SETTING, 0, 0);
-    return tell_name(tell, query.columns.at[0].name) && tell_ends(tell) && query_answer(&query);
+    return console_name(tell, query.columns.at[0].name) && console_ends(tell) &&
+           query_answer(&query);
 }
 
-static bool kill_run(struct tell *tell)
+static bool kill_run(struct console *tell)
 {
     struct datum id = {.type = DATUM_TEXT};
-    bool only_query = tell_takes(tell, "QUERY");
+    bool only_query = console_takes(tell, "QUERY");
     if (!only_query)
-        tell_takes(tell, "CONNECTION");
-    char typed[TELL_NAME_BYTES];
+        console_takes(tell, "CONNECTION");
+    char typed[CONSOLE_NAME_BYTES];
     token_text(&tell->token, typed, sizeof typed);
     datum_put_text(&id, typed);
     if (tell->token.type != TOKEN_NUMBER || !datum_as(&id, DATUM_NUMBER))
-        return tell_fail_syntax(tell);
-    tell_next(tell);
-    uint32_t session = tell_session_of(tell, (uint64_t)id.number);
-    if (!tell_ends(tell))
+        return console_fail_syntax(tell);
+    console_next(tell);
+    uint32_t session = console_session_of(tell, (uint64_t)id.number);
+    if (!console_ends(tell))
         return false;
     if ((uint64_t)id.number == tell->pid)
-        return tell_fail(tell, NULL, "", "1317 (70100): Query execution was interrupted", NULL,
-                         NULL);
+        return console_fail(tell, NULL, "", "1317 (70100): Query execution was interrupted", NULL,
+                            NULL);
     if (session == 0)
-        return tell_fail(tell, NULL, "", "1094 (HY000): Unknown thread id: {0}", typed, NULL);
-    tell_signal(tell, session, !only_query);
-    return tell_done(tell, "");
+        return console_fail(tell, NULL, "", "1094 (HY000): Unknown thread id: {0}", typed, NULL);
+    console_signal(tell, session, !only_query);
+    return console_done(tell, "");
 }
 
-static bool checkpoint_run(struct tell *tell)
+static bool checkpoint_run(struct console *tell)
 {
-    if (!tell_ends(tell))
+    if (!console_ends(tell))
         return false;
     sql_checkpoint(tell->world, tell->id);
-    return tell_done(tell, "CHECKPOINT");
+    return console_done(tell, "CHECKPOINT");
 }
 
 /* It takes time and may wait, so it has a session that outlives the `tell`, and no answer yet. */
-static bool table_change(struct tell *tell, enum sql_type type)
+static bool table_change(struct console *tell, enum sql_type type)
 {
-    char name[TELL_NAME_BYTES];
-    if (!tell_last_name(tell, name))
+    char name[CONSOLE_NAME_BYTES];
+    if (!console_last_name(tell, name))
         return false;
-    if (type == SQL_ALTER && !tell_is_one_of(tell, "ADD ALTER CHANGE DROP MODIFY"))
-        return tell_fail_syntax(tell);
+    if (type == SQL_ALTER && !console_is_one_of(tell, "ADD ALTER CHANGE DROP MODIFY"))
+        return console_fail_syntax(tell);
     uint16_t lock = 0;
-    while (type == SQL_ALTER && tell->token.type != TOKEN_END && !tell_is(tell, ";")) {
-        if (tell_takes(tell, "LOCK = SHARED") || tell_takes(tell, "ALGORITHM = COPY"))
+    while (type == SQL_ALTER && tell->token.type != TOKEN_END && !console_is(tell, ";")) {
+        if (console_takes(tell, "LOCK = SHARED") || console_takes(tell, "ALGORITHM = COPY"))
             lock = lock != LOCK_EXCLUSIVE ? LOCK_NO_WRITE : lock;
-        else if (tell_takes(tell, "LOCK = NONE") || tell_takes(tell, "ALGORITHM = INPLACE"))
+        else if (console_takes(tell, "LOCK = NONE") || console_takes(tell, "ALGORITHM = INPLACE"))
             lock = lock == 0 ? LOCK_UPGRADABLE : lock;
-        else if (tell_takes(tell, "LOCK = EXCLUSIVE"))
+        else if (console_takes(tell, "LOCK = EXCLUSIVE"))
             lock = LOCK_EXCLUSIVE;
         else
-            tell_next(tell);
+            console_next(tell);
     }
-    const struct person_wish wish = {.takes_ns = type == SQL_ALTER ? PERSON_ALTER_NS : 0,
-                                     .lock_timeout_ns = tell->lock_timeout_ns,
-                                     .lock = lock,
-                                     .type = (uint16_t)type,
-                                     .table = tell_ends(tell) ? tell_table(tell, name, NULL) : 0};
+    const struct admin_session_wish wish = {
+        .takes_ns = type == SQL_ALTER ? ADMIN_SESSION_ALTER_NS : 0,
+        .lock_timeout_ns = tell->lock_timeout_ns,
+        .lock = lock,
+        .type = (uint16_t)type,
+        .table = console_ends(tell) ? console_table(tell, name, NULL) : 0};
     if (tell->failed)
         return false;
     tell->has_acted = true;
-    uint32_t pid = person_begin(tell->world, tell->id, &wish, tell->answer);
+    uint32_t pid = admin_session_begin(tell->world, tell->id, &wish, tell->answer);
     if (pid != 0)
         text_printf(tell->answer, "-- runs in session %u\n", pid);
     return pid != 0;
 }
 
-static bool alter_run(struct tell *tell)
+static bool alter_run(struct console *tell)
 {
     return table_change(tell, SQL_ALTER);
 }
 
-static bool drop_run(struct tell *tell)
+static bool drop_run(struct console *tell)
 {
     return table_change(tell, SQL_DROP);
 }
 
-static bool tables_show(struct tell *tell)
+static bool tables_show(struct console *tell)
 {
     return view_show(tell, "tables");
 }
 
-static bool statement_run(struct tell *tell)
+static bool statement_run(struct console *tell)
 {
     static const struct {
         const char *words;
         unsigned in;
-        bool (*run)(struct tell *tell);
+        bool (*run)(struct console *tell);
     } statements[] = {
-        {"SELECT", IN_ALL, select_run},     {"SHOW", IN_POSTGRES, postgres_show},
-        {"SHOW", IN_INNODB, mysql_show},    {"\\ dt", IN_POSTGRES, tables_show},
-        {"SET", IN_ALL, tell_set},          {"ALTER SYSTEM", IN_POSTGRES, tell_alter_system},
-        {"ALTER TABLE", IN_ALL, alter_run}, {"DROP TABLE", IN_ALL, drop_run},
-        {"START", IN_INNODB, tell_start},   {"STOP", IN_INNODB, tell_stop},
-        {"KILL", IN_INNODB, kill_run},      {"CHECKPOINT", IN_POSTGRES, checkpoint_run}};
-    char word[TELL_NAME_BYTES];
+        {"SELECT", IN_ALL, select_run},      {"SHOW", IN_POSTGRES, postgres_show},
+        {"SHOW", IN_INNODB, mysql_show},     {"\\ dt", IN_POSTGRES, tables_show},
+        {"SET", IN_ALL, console_set},        {"ALTER SYSTEM", IN_POSTGRES, console_alter_system},
+        {"ALTER TABLE", IN_ALL, alter_run},  {"DROP TABLE", IN_ALL, drop_run},
+        {"START", IN_INNODB, console_start}, {"STOP", IN_INNODB, console_stop},
+        {"KILL", IN_INNODB, kill_run},       {"CHECKPOINT", IN_POSTGRES, checkpoint_run}};
+    char word[CONSOLE_NAME_BYTES];
     tell->statement = tell->token.at;
     for (size_t i = 0; i < sizeof statements / sizeof statements[0]; i++)
-        if (tell_is_in(tell, statements[i].in) && tell_takes(tell, statements[i].words))
+        if (console_is_in(tell, statements[i].in) && console_takes(tell, statements[i].words))
             return statements[i].run(tell);
     token_text(&tell->token, word, sizeof word);
-    if (tell_is_one_of(tell, "BEGIN LOCK") || tell_takes(tell, "START TRANSACTION"))
-        return tell_fail_lab(tell, ERROR_SQL_NO_TRANSACTION, word);
-    if (tell_is_one_of(tell, "DROP RESET STOP") || (tell_is(tell, "ALTER") && !tell->mysql))
-        return tell_fail_lab(tell, ERROR_SQL_NOT_SIMULATED, word);
-    return tell_fail_syntax(tell);
+    if (console_is_one_of(tell, "BEGIN LOCK") || console_takes(tell, "START TRANSACTION"))
+        return console_fail_lab(tell, ERROR_SQL_NO_TRANSACTION, word);
+    if (console_is_one_of(tell, "DROP RESET STOP") || (console_is(tell, "ALTER") && !tell->mysql))
+        return console_fail_lab(tell, ERROR_SQL_NOT_SIMULATED, word);
+    return console_fail_syntax(tell);
 }
 
 /* The line as it was typed.  The lab has taken double quotes away: around all of it (also behind
@@ -254,7 +257,7 @@ static bool is_refused(struct world *world, uint32_t id, struct text *answer)
     if (component_at(world, id)->up && db->phase == SQL_UP &&
         db->connections < db->set.max_connections)
         return false;
-    uint32_t session = person_log_in(world, id, answer);
+    uint32_t session = admin_session_log_in(world, id, answer);
     if (session != 0)
         sql_session_end(world, id, session, SQL_FINE);
     return session == 0;
@@ -266,21 +269,21 @@ bool sql_tell(struct world *world, uint32_t id, const struct command *words, str
     char line[LINE_BYTES];
     struct text text = TEXT(line);
     enum sql_dialect dialect = sql_dialect_of(world, id);
-    struct tell tell = {.world = world,
-                        .id = id,
-                        .mysql = dialect != SQL_POSTGRES,
-                        .mariadb = dialect == SQL_MARIADB,
-                        .line = line,
-                        .token.at = line,
-                        .answer = answer};
+    struct console tell = {.world = world,
+                           .id = id,
+                           .mysql = dialect != SQL_POSTGRES,
+                           .mariadb = dialect == SQL_MARIADB,
+                           .line = line,
+                           .token.at = line,
+                           .answer = answer};
     if (component_at(world, id)->paused)
         return error_set(error, ERROR_IS_PAUSED, 0, component_at(world, id)->name);
     if (is_refused(world, id, answer))
         return true;
     tell.pid = sql_of(world, id)->pids + 1;
     line_make(words, &text);
-    for (tell_next(&tell); tell.token.type != TOKEN_END; tell_next(&tell)) {
-        bool done = tell_is(&tell, ";") || statement_run(&tell);
+    for (console_next(&tell); tell.token.type != TOKEN_END; console_next(&tell)) {
+        bool done = console_is(&tell, ";") || statement_run(&tell);
         signals_send(&tell);
         if (!done || tell.own_signal != SQL_FINE || !sql_serves(sql_of(world, id)))
             break;

@@ -36,7 +36,7 @@ static void hex_add(struct text *text, uint32_t number)
         text_add_char(text, "0123456789ABCDEF"[number >> shift & 15]);
 }
 
-void datum_add(const struct tell *tell, struct text *text, const struct datum *datum)
+void datum_add(const struct console *tell, struct text *text, const struct datum *datum)
 {
     switch (datum->type) {
     case DATUM_NULL:
@@ -95,7 +95,7 @@ static bool interval_read(const char *words, uint64_t *ns)
     words += strspn(words, " ");
     for (size_t i = 0; i < sizeof units / sizeof units[0]; i++)
         for (const char *names = units[i].names; text_list_next(&names, name, sizeof name);)
-            if (tell_same(name, strlen(name), *words != 0 ? words : "s"))
+            if (console_same(name, strlen(name), *words != 0 ? words : "s"))
                 return !__builtin_mul_overflow(count, units[i].ns, ns) && *ns <= INT64_MAX;
     return false;
 }
@@ -110,8 +110,8 @@ bool datum_as(struct datum *datum, enum datum_type type)
         if (!interval_read(words, &number))
             return false;
     } else if (type == DATUM_BOOLEAN) {
-        number = tell_same("true", 4, words) || tell_same("t", 1, words);
-        if (number == 0 && !tell_same("false", 5, words) && !tell_same("f", 1, words))
+        number = console_same("true", 4, words) || console_same("t", 1, words);
+        if (number == 0 && !console_same("false", 5, words) && !console_same("f", 1, words))
             return false;
     } else if ((words = digits_read(words, &number)) == NULL || *words != 0) {
         return false;
@@ -121,7 +121,7 @@ bool datum_as(struct datum *datum, enum datum_type type)
 }
 
 /* NULL is last in PostgreSQL and first in MySQL, whose texts also compare without case. */
-int datum_compare(const struct tell *tell, const struct datum *a, const struct datum *b)
+int datum_compare(const struct console *tell, const struct datum *a, const struct datum *b)
 {
     if (a->type == DATUM_NULL || b->type == DATUM_NULL)
         return ((a->type == DATUM_NULL) - (b->type == DATUM_NULL)) * (tell->mysql ? -1 : 1);
@@ -135,7 +135,7 @@ int datum_compare(const struct tell *tell, const struct datum *a, const struct d
     return (unsigned char)ascii_lower(a->text[i]) - (unsigned char)ascii_lower(b->text[i]);
 }
 
-bool tell_like(const char *words, const char *pattern, bool any_case)
+bool console_like(const char *words, const char *pattern, bool any_case)
 {
     const char *star = NULL, *tried = NULL; /* behind the last %, and what it has taken so far */
     while (*words != 0) {
@@ -158,15 +158,15 @@ bool tell_like(const char *words, const char *pattern, bool any_case)
 }
 
 /* MySQL takes a text that is no number for 0. */
-static void must_be(struct tell *tell, struct datum *datum, enum datum_type type)
+static void must_be(struct console *tell, struct datum *datum, enum datum_type type)
 {
     static const char *const names[] = {"",          "text",     "integer", "boolean",
                                         "timestamp", "interval", "pg_lsn"};
     if (datum_as(datum, type))
         return;
     if (!tell->mysql)
-        tell_fail(tell, NULL, "invalid input syntax for type {0}: \"{1}\"", "", names[type],
-                  datum->text);
+        console_fail(tell, NULL, "invalid input syntax for type {0}: \"{1}\"", "", names[type],
+                     datum->text);
     datum_put(datum, type, 0);
 }
 
@@ -197,7 +197,7 @@ static void aggregate_value(struct query *query, const struct node *node, struct
     query->group = group;
 }
 
-static void sum_value(struct tell *tell, bool minus, struct datum *a, struct datum *b)
+static void sum_value(struct console *tell, bool minus, struct datum *a, struct datum *b)
 {
     must_be(tell, a, b->type == DATUM_TEXT ? DATUM_NUMBER : b->type);
     must_be(tell, b, a->type == DATUM_TIME ? DATUM_INTERVAL : a->type);
@@ -209,7 +209,8 @@ static void sum_value(struct tell *tell, bool minus, struct datum *a, struct dat
 }
 
 /* The result takes the place of `a`. */
-static void pair_value(struct tell *tell, const struct node *node, struct datum *a, struct datum *b)
+static void pair_value(struct console *tell, const struct node *node, struct datum *a,
+                       struct datum *b)
 {
     bool unknown = a->type == DATUM_NULL || b->type == DATUM_NULL;
     if (node->type == NODE_OR || node->type == NODE_AND) {
@@ -220,9 +221,9 @@ static void pair_value(struct tell *tell, const struct node *node, struct datum 
     } else if (unknown) {
         datum_put(a, DATUM_NULL, 0);
     } else if (node->type == NODE_LIKE) {
-        char words[TELL_TEXT_BYTES];
+        char words[CONSOLE_TEXT_BYTES];
         datum_add(tell, &TEXT_CLEARED(words), a);
-        datum_put(a, DATUM_BOOLEAN, tell_like(words, b->text, tell->mysql || node->number != 0));
+        datum_put(a, DATUM_BOOLEAN, console_like(words, b->text, tell->mysql || node->number != 0));
     } else if (node->type == NODE_COMPARE) {
         must_be(tell, a, b->type);
         must_be(tell, b, a->type);
@@ -235,13 +236,13 @@ static void pair_value(struct tell *tell, const struct node *node, struct datum 
 
 static void leaf_value(struct query *query, const struct node *node, struct datum *datum)
 {
-    char name[TELL_NAME_BYTES];
+    char name[CONSOLE_NAME_BYTES];
     if (node->type == NODE_COLUMN) {
         if (query->group.count != 0)
             query->view->cell(query->tell, query->group.row, node->number, datum);
     } else if (node->type == NODE_SETTING) {
         token_text(&node->token, name, sizeof name);
-        tell_setting(query->tell, name, datum);
+        console_setting(query->tell, name, datum);
     } else if (node->number != DATUM_NULL) {
         datum->type = DATUM_TEXT;
         token_text(&node->token, datum->text, sizeof datum->text);

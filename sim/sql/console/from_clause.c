@@ -5,7 +5,7 @@
 
 #define MAX_SCANNED_ROWS 100000u
 
-static uint64_t table_rows(const struct tell *tell, uint32_t table)
+static uint64_t table_rows(const struct console *tell, uint32_t table)
 {
     struct table_data empty;
     return sql_table_component(tell->world, table) != 0
@@ -13,7 +13,7 @@ static uint64_t table_rows(const struct tell *tell, uint32_t table)
                : sql_table_of(tell->world, tell->id, table).rows;
 }
 
-static uint64_t table_next(struct tell *tell, uint64_t row)
+static uint64_t table_next(struct console *tell, uint64_t row)
 {
     while (++row <= tell->world->tables.count + 1u)
         if (sql_table_of(tell->world, tell->id, (uint32_t)row - 1).dropped == 0 &&
@@ -22,7 +22,7 @@ static uint64_t table_next(struct tell *tell, uint64_t row)
     return 0;
 }
 
-static void table_cell(struct tell *tell, uint64_t row, unsigned field, struct datum *datum)
+static void table_cell(struct console *tell, uint64_t row, unsigned field, struct datum *datum)
 {
     if (field == 0)
         datum_put_text(datum, sql_table_name(tell->world, (uint32_t)row - 1));
@@ -39,38 +39,39 @@ static const struct view table_views[] = {
     {"pg_stat_user_tables", IN_POSTGRES, counted, table_next, table_cell},
     {0}};
 
-const struct view *tell_view(const struct tell *tell, const char *name)
+const struct view *console_view(const struct console *tell, const char *name)
 {
-    static const struct view *const lists[] = {tell_session_views, tell_setting_views,
-                                               tell_copy_views, table_views};
+    static const struct view *const lists[] = {console_session_views, console_setting_views,
+                                               console_copy_views, table_views};
     for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++)
         for (const struct view *view = lists[i]; view->name != NULL; view++)
-            if (tell_is_in(tell, view->in) && tell_same(name, strlen(name), view->name))
+            if (console_is_in(tell, view->in) && console_same(name, strlen(name), view->name))
                 return view;
     return NULL;
 }
 
-uint16_t tell_table(struct tell *tell, const char *name, const char *at)
+uint16_t console_table(struct console *tell, const char *name, const char *at)
 {
     uint16_t table = name[0] != 0 ? sql_table_find(tell->world, name) : SQL_NO_NUMBER;
     if (table != SQL_NO_NUMBER && sql_table_of(tell->world, tell->id, table).dropped == 0)
         return table;
     if (table == SQL_NO_NUMBER &&
-        (tell->mysql ? tell_like(name, "%\\_lock%", true) || tell_like(name, "innodb\\_%", true)
-                     : tell_like(name, "pg\\_stat%s", true) || tell_like(name, "pg\\_class", true)))
-        tell_fail_lab(tell, ERROR_SQL_NOT_SIMULATED, name);
-    tell_fail(tell, at, "relation \"{0}\" does not exist",
-              "1146 (42S02): Table 'app.{0}' doesn't exist", name, NULL);
+        (tell->mysql
+             ? console_like(name, "%\\_lock%", true) || console_like(name, "innodb\\_%", true)
+             : console_like(name, "pg\\_stat%s", true) || console_like(name, "pg\\_class", true)))
+        console_fail_lab(tell, ERROR_SQL_NOT_SIMULATED, name);
+    console_fail(tell, at, "relation \"{0}\" does not exist",
+                 "1146 (42S02): Table 'app.{0}' doesn't exist", name, NULL);
     return SQL_NO_NUMBER;
 }
 
-static uint64_t row_next(struct tell *tell, uint64_t row)
+static uint64_t row_next(struct console *tell, uint64_t row)
 {
     row = row != 0 ? row + 1 : tell->first_row;
     return row <= tell->last_row ? row : 0;
 }
 
-static void row_cell(struct tell *tell, uint64_t row, unsigned field, struct datum *datum)
+static void row_cell(struct console *tell, uint64_t row, unsigned field, struct datum *datum)
 {
     struct table_data empty;
     const struct row_view view = rows_committed(tell->world, tell->id, tell->table, &empty);
@@ -102,7 +103,7 @@ bool query_plan(struct query *query)
             {"this query would read more than 100,000 rows; use LIMIT, WHERE id = N or count(*)",
              "이 쿼리가 읽는 행이 100,000개를 넘습니다. LIMIT, WHERE id = N, count(*)를 "
              "사용하세요"}}};
-    struct tell *tell = query->tell;
+    struct console *tell = query->tell;
     struct table_data empty;
     int64_t key;
     if (query->view != &query->table_view)
@@ -124,13 +125,13 @@ bool query_plan(struct query *query)
         tell->last_row = query->limit;
     }
     return tell->last_row + 1 - tell->first_row <= MAX_SCANNED_ROWS ||
-           tell_fail_lab(tell, &too_many_rows, NULL);
+           console_fail_lab(tell, &too_many_rows, NULL);
 }
 
 bool query_from_table(struct query *query, const char *name, const char *at)
 {
-    struct tell *tell = query->tell;
-    uint16_t table = tell_table(tell, name, at);
+    struct console *tell = query->tell;
+    uint16_t table = console_table(tell, name, at);
     if (table == SQL_NO_NUMBER)
         return false;
     const struct lock_set set = lock_set_of(tell->world, tell->id);
@@ -138,7 +139,7 @@ bool query_from_table(struct query *query, const char *name, const char *at)
     if (locked != 0 &&
         ((thing_at(&set, locked)->waiters.modes | thing_at(&set, locked)->holders.modes) &
          lock_conflicts[LOCK_READ]) != 0)
-        return tell_fail_lab(tell, ERROR_SQL_WOULD_WAIT, name);
+        return console_fail_lab(tell, ERROR_SQL_WOULD_WAIT, name);
     static const struct view_column columns[] = {{"id", 0, false}, {"value", 1, false}, {0}};
     query->table_view =
         (struct view){sql_table_name(tell->world, table), IN_ALL, columns, row_next, row_cell};

@@ -22,13 +22,13 @@ static void version_call(struct query *query, const struct datum *arguments, str
     struct datum number;
     struct text text = datum_text(result);
     (void)arguments;
-    tell_setting(query->tell, query->tell->mysql ? "version" : "server_version", &number);
+    console_setting(query->tell, query->tell->mysql ? "version" : "server_version", &number);
     text_printf(&text, "%s%s", query->tell->mysql ? "" : "PostgreSQL ", number.text);
 }
 
 static void setting_call(struct query *query, const struct datum *arguments, struct datum *result)
 {
-    tell_setting(query->tell, arguments[0].text, result);
+    console_setting(query->tell, arguments[0].text, result);
 }
 
 static uint64_t number_of(const struct datum *argument)
@@ -40,16 +40,16 @@ static uint64_t number_of(const struct datum *argument)
 static void signal_send(struct query *query, const struct datum *pid, struct datum *result,
                         bool terminates)
 {
-    struct tell *tell = query->tell;
+    struct console *tell = query->tell;
     uint64_t number = number_of(pid);
-    uint32_t session = tell_session_of(tell, number);
+    uint32_t session = console_session_of(tell, number);
     if (pid->type == DATUM_NULL)
         return;
     datum_put(result, DATUM_BOOLEAN, session != 0 || number == tell->pid);
     if (!query->signals)
         return;
     if (session != 0)
-        tell_signal(tell, session, terminates);
+        console_signal(tell, session, terminates);
     else if (number == tell->pid)
         tell->own_signal = terminates ? SQL_TERMINATED : SQL_CANCELED;
     else
@@ -69,10 +69,10 @@ static void terminate_call(struct query *query, const struct datum *arguments, s
 
 static void blocking_call(struct query *query, const struct datum *arguments, struct datum *result)
 {
-    const struct tell *tell = query->tell;
+    const struct console *tell = query->tell;
     const struct lock_set set = lock_set_of(tell->world, tell->id);
     uint32_t sessions[BLOCKERS_SHOWN + 1];
-    uint32_t count = lock_blockers(&set, tell_session_of(tell, number_of(arguments)), sessions,
+    uint32_t count = lock_blockers(&set, console_session_of(tell, number_of(arguments)), sessions,
                                    BLOCKERS_SHOWN + 1);
     struct text text = datum_text(result);
     text_add_char(&text, '{');
@@ -112,21 +112,21 @@ static void promote_call(struct query *query, const struct datum *arguments, str
     query->tell->has_acted = true;
     datum_put(result, DATUM_BOOLEAN, 1);
     if (!replication_promote(query->tell->world, query->tell->id))
-        tell_fail(query->tell, NULL,
-                  "recovery is not in progress\n"
-                  "HINT:  Recovery control functions can only be executed during recovery.",
-                  "", NULL, NULL);
+        console_fail(query->tell, NULL,
+                     "recovery is not in progress\n"
+                     "HINT:  Recovery control functions can only be executed during recovery.",
+                     "", NULL, NULL);
 }
 
 static void reload_call(struct query *query, const struct datum *arguments, struct datum *result)
 {
     (void)arguments;
     query->tell->has_acted = true;
-    tell_reload(query->tell);
+    console_reload(query->tell);
     datum_put(result, DATUM_BOOLEAN, 1);
 }
 
-static bool slot_is_done(struct tell *tell, enum slot_result result, const char *name)
+static bool slot_is_done(struct console *tell, enum slot_result result, const char *name)
 {
     static const char *const errors[] = {
         [SLOT_BAD_NAME] = "replication slot name \"{0}\" contains invalid character\n"
@@ -138,14 +138,14 @@ static bool slot_is_done(struct tell *tell, enum slot_result result, const char 
         [SLOT_UNKNOWN] = "replication slot \"{0}\" does not exist",
         [SLOT_ACTIVE] = "replication slot \"{0}\" is active"};
     tell->has_acted = true;
-    return result == SLOT_DONE || tell_fail(tell, NULL, errors[result], "", name, NULL);
+    return result == SLOT_DONE || console_fail(tell, NULL, errors[result], "", name, NULL);
 }
 
 static void slot_create_call(struct query *query, const struct datum *arguments,
                              struct datum *result)
 {
     const char *name = arguments[0].text;
-    struct tell *tell = query->tell;
+    struct console *tell = query->tell;
     struct text text = datum_text(result);
     if (!slot_is_done(tell, replication_slot_create(tell->world, tell->id, name), name))
         return;
@@ -154,7 +154,7 @@ static void slot_create_call(struct query *query, const struct datum *arguments,
 
 static void slot_drop_call(struct query *query, const struct datum *arguments, struct datum *result)
 {
-    struct tell *tell = query->tell;
+    struct console *tell = query->tell;
     datum_put_text(result, "");
     slot_is_done(tell, replication_slot_drop(tell->world, tell->id, arguments[0].text),
                  arguments[0].text);
@@ -165,10 +165,10 @@ static void lsn_call(struct query *query, const struct datum *arguments, struct 
     (void)arguments;
     datum_put(result, DATUM_LSN, sql_of(query->tell->world, query->tell->id)->log.wal.written_lsn);
     if (is_standby(query))
-        tell_fail(query->tell, NULL,
-                  "recovery is in progress\n"
-                  "HINT:  WAL control functions cannot be executed during recovery.",
-                  "", NULL, NULL);
+        console_fail(query->tell, NULL,
+                     "recovery is in progress\n"
+                     "HINT:  WAL control functions cannot be executed during recovery.",
+                     "", NULL, NULL);
 }
 
 static void received_call(struct query *query, const struct datum *arguments, struct datum *result)
@@ -227,7 +227,7 @@ static void pretty_call(struct query *query, const struct datum *arguments, stru
     text_printf(&text, "%" PRId64 "%s", number, units[unit]);
 }
 
-const struct function *tell_function(const struct tell *tell, const char *name)
+const struct function *console_function(const struct console *tell, const char *name)
 {
     static const struct function functions[] = {
         {"now", IN_ALL, 0, 0, false, now_call},
@@ -253,7 +253,8 @@ const struct function *tell_function(const struct tell *tell, const char *name)
         {"pg_terminate_backend", IN_POSTGRES, 1, 2, false, terminate_call},
         {"pg_wal_lsn_diff", IN_POSTGRES, 2, 2, false, difference_call}};
     for (size_t i = 0; i < sizeof functions / sizeof functions[0]; i++)
-        if (tell_is_in(tell, functions[i].in) && tell_same(name, strlen(name), functions[i].name))
+        if (console_is_in(tell, functions[i].in) &&
+            console_same(name, strlen(name), functions[i].name))
             return &functions[i];
     return NULL;
 }

@@ -4,11 +4,11 @@
 
 #include "sim/engine/world.h"
 
-#define TELL_NAME_BYTES 64u
-#define TELL_TEXT_BYTES 256u
-#define TELL_NODES      128u /* parts of the expressions of one statement */
-#define TELL_COLUMNS    32u
-#define TELL_ACTS       4u /* calls of functions that change something, in one statement */
+#define CONSOLE_NAME_BYTES 64u
+#define CONSOLE_TEXT_BYTES 256u
+#define CONSOLE_NODES      128u /* parts of the expressions of one statement */
+#define CONSOLE_COLUMNS    32u
+#define CONSOLE_ACTS       4u /* calls of functions that change something, in one statement */
 
 enum token_type {
     TOKEN_END,
@@ -27,7 +27,7 @@ struct token {
 };
 
 /* One `tell`: a session of an administrator that lasts no time. */
-struct tell {
+struct console {
     struct world *world;
     uint32_t id;
     uint32_t pid;
@@ -49,30 +49,31 @@ struct tell {
 };
 
 /* console.c */
-void tell_signal(struct tell *tell, uint32_t session, bool terminates);
+void console_signal(struct console *tell, uint32_t session, bool terminates);
 /* For input that the lab accepts but the real server refuses: names the error and what works. */
-void tell_note(struct tell *tell, const char *error, const char *advice, const char *name);
-bool tell_done(struct tell *tell, const char *tag); /* of a change; `tag` is what psql prints */
+void console_note(struct console *tell, const char *error, const char *advice, const char *name);
+bool console_done(struct console *tell,
+                  const char *tag); /* of a change; `tag` is what psql prints */
 
 /* --- lexer.c.  All that fail return false; only the first error of a statement is said. ---
  */
-bool tell_same(const char *a, size_t bytes, const char *b);        /* case does not count */
-size_t tell_width(const char *words, size_t bytes);                /* in letters */
+bool console_same(const char *a, size_t bytes, const char *b);     /* case does not count */
+size_t console_width(const char *words, size_t bytes);             /* in letters */
 void token_text(const struct token *token, char *to, size_t room); /* without its quotes */
-void tell_next(struct tell *tell);
-bool tell_is(const struct tell *tell, const char *word);
-bool tell_is_listed(const char *name, const char *words); /* which have blanks between them */
-bool tell_is_one_of(const struct tell *tell, const char *words);
-bool tell_takes(struct tell *tell, const char *words); /* all of them, or none */
-bool tell_needs(struct tell *tell, const char *words);
-bool tell_ends(struct tell *tell); /* the statement must be over here */
-bool tell_name(struct tell *tell, char name[TELL_NAME_BYTES]);
-bool tell_last_name(struct tell *tell, char name[TELL_NAME_BYTES]); /* of a.b.c */
+void console_next(struct console *tell);
+bool console_is(const struct console *tell, const char *word);
+bool console_is_listed(const char *name, const char *words); /* which have blanks between them */
+bool console_is_one_of(const struct console *tell, const char *words);
+bool console_takes(struct console *tell, const char *words); /* all of them, or none */
+bool console_needs(struct console *tell, const char *words);
+bool console_ends(struct console *tell); /* the statement must be over here */
+bool console_name(struct console *tell, char name[CONSOLE_NAME_BYTES]);
+bool console_last_name(struct console *tell, char name[CONSOLE_NAME_BYTES]); /* of a.b.c */
 /* Templates with {0} and {1}; `at`: the place in the line, or NULL. */
-bool tell_fail(struct tell *tell, const char *at, const char *postgres, const char *mysql,
-               const char *a, const char *b);
-bool tell_fail_syntax(struct tell *tell);
-bool tell_fail_lab(struct tell *tell, const struct error_code *id, const char *word);
+bool console_fail(struct console *tell, const char *at, const char *postgres, const char *mysql,
+                  const char *a, const char *b);
+bool console_fail_syntax(struct console *tell);
+bool console_fail_lab(struct console *tell, const struct error_code *id, const char *word);
 
 /* --- values ----------------------------------------------------------------------------------- */
 
@@ -89,7 +90,7 @@ enum datum_type {
 struct datum {
     enum datum_type type;
     int64_t number;
-    char text[TELL_TEXT_BYTES];
+    char text[CONSOLE_TEXT_BYTES];
 };
 
 static inline void datum_put(struct datum *datum, enum datum_type type, uint64_t number)
@@ -105,16 +106,16 @@ static inline struct text datum_text(struct datum *datum)
     return TEXT(datum->text);
 }
 void datum_put_text(struct datum *datum, const char *words); /* NULL: NULL */
-void datum_add(const struct tell *tell, struct text *text, const struct datum *datum);
+void datum_add(const struct console *tell, struct text *text, const struct datum *datum);
 /* A text becomes what it is compared with; false: it is no such thing. */
 bool datum_as(struct datum *datum, enum datum_type type);
-int datum_compare(const struct tell *tell, const struct datum *a, const struct datum *b);
-bool tell_like(const char *words, const char *pattern, bool any_case);
+int datum_compare(const struct console *tell, const struct datum *a, const struct datum *b);
+bool console_like(const char *words, const char *pattern, bool any_case);
 
 /* --- views and functions ---------------------------------------------------------------------- */
 
 enum { IN_POSTGRES = 1, IN_MYSQL = 2, IN_MARIADB = 4, IN_INNODB = 6, IN_ALL = 7 };
-static inline bool tell_is_in(const struct tell *tell, unsigned in)
+static inline bool console_is_in(const struct console *tell, unsigned in)
 {
     return (in & (tell->mariadb ? IN_MARIADB : tell->mysql ? IN_MYSQL : IN_POSTGRES)) != 0;
 }
@@ -130,8 +131,8 @@ struct view {
     unsigned in;
     const struct view_column *columns; /* ends with a NULL name */
     /* The row after this one, the first after 0; 0: there is no more. */
-    uint64_t (*next)(struct tell *tell, uint64_t row);
-    void (*cell)(struct tell *tell, uint64_t row, unsigned field, struct datum *datum);
+    uint64_t (*next)(struct console *tell, uint64_t row);
+    void (*cell)(struct console *tell, uint64_t row, unsigned field, struct datum *datum);
 };
 
 struct query;
@@ -144,15 +145,15 @@ struct function {
 };
 
 /* Each ends with a NULL name. */
-extern const struct view tell_session_views[], tell_setting_views[], tell_copy_views[];
-extern const struct view_column tell_variable_columns[];
+extern const struct view console_session_views[], console_setting_views[], console_copy_views[];
+extern const struct view_column console_variable_columns[];
 
 /* The session with this pid; 0: none, or the asker's own. */
-uint32_t tell_session_of(const struct tell *tell, uint64_t pid);
+uint32_t console_session_of(const struct console *tell, uint64_t pid);
 /* SQL_NO_NUMBER with the error. */
-uint16_t tell_table(struct tell *tell, const char *name, const char *at);
-const struct view *tell_view(const struct tell *tell, const char *name);
-const struct function *tell_function(const struct tell *tell, const char *name);
+uint16_t console_table(struct console *tell, const char *name, const char *at);
+const struct view *console_view(const struct console *tell, const char *name);
+const struct function *console_function(const struct console *tell, const char *name);
 
 /* --- a SELECT --------------------------------------------------------------------------------- */
 
@@ -189,12 +190,12 @@ struct node {
 struct output {
     uint8_t node;
     bool descending; /* in ORDER BY */
-    char name[TELL_NAME_BYTES];
+    char name[CONSOLE_NAME_BYTES];
 };
 
 struct outputs {
     unsigned count;
-    struct output at[TELL_COLUMNS];
+    struct output at[CONSOLE_COLUMNS];
 };
 
 /* Rows of the view that make one row of the answer. */
@@ -204,10 +205,10 @@ struct group {
 };
 
 struct query {
-    struct tell *tell;
+    struct console *tell;
     const struct view *view; /* NULL: one row without columns */
     struct view table_view;  /* The view of a declared table. */
-    struct node nodes[TELL_NODES + 1];
+    struct node nodes[CONSOLE_NODES + 1];
     unsigned node_count, depth, act_count;
     struct outputs columns, groups, order;
     uint8_t where;
@@ -217,7 +218,7 @@ struct query {
     uint64_t count, limit;
     struct vector rows; /* struct group, of one row each */
     struct group group; /* that is looked at now */
-    struct datum acted[TELL_ACTS];
+    struct datum acted[CONSOLE_ACTS];
 };
 
 /* select_parser.c.  Nodes: 0 after an error. */
@@ -238,12 +239,12 @@ bool query_from_table(struct query *query, const char *name, const char *at);
 bool query_plan(struct query *query);
 
 /* replication_views.c: these read what follows the word START or STOP. */
-bool tell_start(struct tell *tell);
-bool tell_stop(struct tell *tell);
+bool console_start(struct console *tell);
+bool console_stop(struct console *tell);
 /* settings.c */
-bool tell_setting(struct tell *tell, const char *name, struct datum *datum);
-bool tell_set(struct tell *tell);          /* behind SET */
-bool tell_alter_system(struct tell *tell); /* behind ALTER SYSTEM */
-void tell_reload(struct tell *tell);
+bool console_setting(struct console *tell, const char *name, struct datum *datum);
+bool console_set(struct console *tell);          /* behind SET */
+bool console_alter_system(struct console *tell); /* behind ALTER SYSTEM */
+void console_reload(struct console *tell);
 
 #endif

@@ -9,7 +9,7 @@ static bool is_letter(char c)
     return (ascii_lower(c) >= 'a' && ascii_lower(c) <= 'z') || c == '_' || (unsigned char)c >= 0x80;
 }
 
-bool tell_same(const char *a, size_t bytes, const char *b)
+bool console_same(const char *a, size_t bytes, const char *b)
 {
     for (size_t i = 0; i < bytes; i++)
         if (b[i] == 0 || ascii_lower(a[i]) != ascii_lower(b[i]))
@@ -26,7 +26,7 @@ static size_t quoted_bytes(const char *at)
     return 0;
 }
 
-static struct token token_at(const struct tell *tell, const char *at)
+static struct token token_at(const struct console *tell, const char *at)
 {
     static const char *const pairs[] = {"<>", "!=", "<=", ">=", "::", "@@", "\\G", "\\g"};
     struct token token = {TOKEN_SIGN, at, 1};
@@ -48,7 +48,7 @@ static struct token token_at(const struct tell *tell, const char *at)
     return token;
 }
 
-void tell_next(struct tell *tell)
+void console_next(struct console *tell)
 {
     const char *at = tell->token.at + tell->token.bytes;
     tell->behind = at;
@@ -58,30 +58,30 @@ void tell_next(struct tell *tell)
     tell->token = token_at(tell, at);
 }
 
-bool tell_is(const struct tell *tell, const char *word)
+bool console_is(const struct console *tell, const char *word)
 {
-    return tell_same(tell->token.at, tell->token.bytes, word);
+    return console_same(tell->token.at, tell->token.bytes, word);
 }
 
-bool tell_is_listed(const char *name, const char *words)
+bool console_is_listed(const char *name, const char *words)
 {
-    char word[TELL_NAME_BYTES];
+    char word[CONSOLE_NAME_BYTES];
     while (text_list_next(&words, word, sizeof word))
         if (text_same_key(word, name))
             return true;
     return false;
 }
 
-bool tell_is_one_of(const struct tell *tell, const char *words)
+bool console_is_one_of(const struct console *tell, const char *words)
 {
     char word[32];
     while (text_list_next(&words, word, sizeof word))
-        if (tell_is(tell, word))
+        if (console_is(tell, word))
             return true;
     return false;
 }
 
-bool tell_takes(struct tell *tell, const char *words)
+bool console_takes(struct console *tell, const char *words)
 {
     const struct token first = tell->token;
     const char *behind = tell->behind;
@@ -89,27 +89,27 @@ bool tell_takes(struct tell *tell, const char *words)
         char word[32] = "";
         size_t bytes = strcspn(words, " ");
         memcpy(word, words, bytes < sizeof word ? bytes : sizeof word - 1);
-        if (!tell_is(tell, word)) {
+        if (!console_is(tell, word)) {
             tell->token = first;
             tell->behind = behind;
             return false;
         }
-        tell_next(tell);
+        console_next(tell);
         words += bytes + (words[bytes] == ' ');
     }
     return true;
 }
 
-bool tell_needs(struct tell *tell, const char *words)
+bool console_needs(struct console *tell, const char *words)
 {
-    return tell_takes(tell, words) || tell_fail_syntax(tell);
+    return console_takes(tell, words) || console_fail_syntax(tell);
 }
 
-bool tell_ends(struct tell *tell)
+bool console_ends(struct console *tell)
 {
     tell->vertical = tell->mysql && tell->token.bytes == 2 && memcmp(tell->token.at, "\\G", 2) == 0;
-    return tell->token.type == TOKEN_END || tell_is(tell, ";") || tell_is(tell, "\\g") ||
-           tell_fail_syntax(tell);
+    return tell->token.type == TOKEN_END || console_is(tell, ";") || console_is(tell, "\\g") ||
+           console_fail_syntax(tell);
 }
 
 void token_text(const struct token *token, char *to, size_t room)
@@ -125,27 +125,27 @@ void token_text(const struct token *token, char *to, size_t room)
     to[used] = 0;
 }
 
-bool tell_name(struct tell *tell, char name[TELL_NAME_BYTES])
+bool console_name(struct console *tell, char name[CONSOLE_NAME_BYTES])
 {
     if (tell->token.type != TOKEN_WORD && tell->token.type != TOKEN_NAME)
-        return tell_fail_syntax(tell);
-    token_text(&tell->token, name, TELL_NAME_BYTES);
+        return console_fail_syntax(tell);
+    token_text(&tell->token, name, CONSOLE_NAME_BYTES);
     for (char *c = name; *c != 0 && !tell->mysql && tell->token.type == TOKEN_WORD; c++)
         *c = ascii_lower(*c);
-    tell_next(tell);
+    console_next(tell);
     return true;
 }
 
-bool tell_last_name(struct tell *tell, char name[TELL_NAME_BYTES])
+bool console_last_name(struct console *tell, char name[CONSOLE_NAME_BYTES])
 {
     do {
-        if (!tell_name(tell, name))
+        if (!console_name(tell, name))
             return false;
-    } while (tell_takes(tell, "."));
+    } while (console_takes(tell, "."));
     return true;
 }
 
-size_t tell_width(const char *words, size_t bytes)
+size_t console_width(const char *words, size_t bytes)
 {
     size_t width = 0;
     for (size_t i = 0; i < bytes && words[i] != 0; i++)
@@ -154,16 +154,16 @@ size_t tell_width(const char *words, size_t bytes)
 }
 
 /* psql shows the line, and under it where the error is. */
-static void place_add(const struct tell *tell, const char *at)
+static void place_add(const struct console *tell, const char *at)
 {
     text_printf(tell->answer, "LINE 1: %s\n        ", tell->line);
-    for (size_t i = tell_width(tell->line, (size_t)(at - tell->line)); i != 0; i--)
+    for (size_t i = console_width(tell->line, (size_t)(at - tell->line)); i != 0; i--)
         text_add_char(tell->answer, ' ');
     text_add(tell->answer, "^\n");
 }
 
-bool tell_fail(struct tell *tell, const char *at, const char *postgres, const char *mysql,
-               const char *a, const char *b)
+bool console_fail(struct console *tell, const char *at, const char *postgres, const char *mysql,
+                  const char *a, const char *b)
 {
     const char *const arguments[4] = {a, b, NULL, NULL};
     if (tell->failed)
@@ -177,7 +177,7 @@ bool tell_fail(struct tell *tell, const char *at, const char *postgres, const ch
     return false;
 }
 
-bool tell_fail_lab(struct tell *tell, const struct error_code *id, const char *word)
+bool console_fail_lab(struct console *tell, const struct error_code *id, const char *word)
 {
     if (tell->failed)
         return false;
@@ -185,7 +185,7 @@ bool tell_fail_lab(struct tell *tell, const struct error_code *id, const char *w
     return error_set(&tell->error, id, 0, word, NULL, component_at(tell->world, tell->id)->name);
 }
 
-bool tell_fail_syntax(struct tell *tell)
+bool console_fail_syntax(struct console *tell)
 {
     /* Right SQL, probably: to call it wrong would be a lie. */
     static const char real[] =
@@ -195,19 +195,19 @@ bool tell_fail_syntax(struct tell *tell)
         "PURGE REINDEX RIGHT ROLLBACK SELECT START TRUNCATE UNION UPDATE USE VACUUM WITH";
     char near[NEAR_BYTES + 1];
     struct token word = tell->token;
-    bool is_real = tell_is_one_of(tell, real);
+    bool is_real = console_is_one_of(tell, real);
     word.type = TOKEN_SIGN;
     word.bytes = tell->mysql && !is_real ? strlen(word.at) : word.bytes;
-    token_text(&word, near, is_real ? TELL_NAME_BYTES : sizeof near);
+    token_text(&word, near, is_real ? CONSOLE_NAME_BYTES : sizeof near);
     if (is_real)
-        return tell_fail_lab(tell, ERROR_SQL_NOT_SIMULATED, near);
-    return tell_fail(tell, tell->token.at,
-                     tell->token.type == TOKEN_END ? "syntax error at end of input"
-                     : tell->token.type == TOKEN_OPEN
-                         ? "unterminated quoted string at or near \"{0}\""
-                         : "syntax error at or near \"{0}\"",
-                     "1064 (42000): You have an error in your SQL syntax; check the manual that "
-                     "corresponds to your {1} server version for the right syntax to use near "
-                     "'{0}' at line 1",
-                     near, tell->mariadb ? "MariaDB" : "MySQL");
+        return console_fail_lab(tell, ERROR_SQL_NOT_SIMULATED, near);
+    return console_fail(tell, tell->token.at,
+                        tell->token.type == TOKEN_END ? "syntax error at end of input"
+                        : tell->token.type == TOKEN_OPEN
+                            ? "unterminated quoted string at or near \"{0}\""
+                            : "syntax error at or near \"{0}\"",
+                        "1064 (42000): You have an error in your SQL syntax; check the manual that "
+                        "corresponds to your {1} server version for the right syntax to use near "
+                        "'{0}' at line 1",
+                        near, tell->mariadb ? "MariaDB" : "MySQL");
 }

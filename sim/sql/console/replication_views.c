@@ -40,13 +40,13 @@ static const char *host_of(const struct world *world, uint32_t id)
     return id != 0 ? component_at(world, component_at(world, id)->machine)->name : "";
 }
 
-static uint64_t only_next(struct tell *tell, uint64_t row)
+static uint64_t only_next(struct console *tell, uint64_t row)
 {
     (void)tell;
     return row == 0;
 }
 
-static uint64_t replica_next(struct tell *tell, uint64_t row)
+static uint64_t replica_next(struct console *tell, uint64_t row)
 {
     struct replica_row replica;
     return replication_row(tell->world, tell->id, (uint32_t)row, &replica) ? row + 1 : 0;
@@ -66,7 +66,7 @@ static const struct view_column replicas[] = {{"application_name", 0, false},
 static const struct view_column replica_hosts[] = {
     {"Server_Id", 10, false}, {"Host", 1, false}, {"Port", 11, false}, {0}};
 
-static void replica_cell(struct tell *tell, uint64_t row, unsigned field, struct datum *datum)
+static void replica_cell(struct console *tell, uint64_t row, unsigned field, struct datum *datum)
 {
     struct replica_row r;
     if (!replication_row(tell->world, tell->id, (uint32_t)row - 1, &r))
@@ -86,7 +86,7 @@ static void replica_cell(struct tell *tell, uint64_t row, unsigned field, struct
     item_put(&items[field], datum);
 }
 
-static uint64_t slot_next(struct tell *tell, uint64_t row)
+static uint64_t slot_next(struct console *tell, uint64_t row)
 {
     struct slot_row slot;
     return replication_slot_row(tell->world, tell->id, (uint32_t)row, &slot) ? row + 1 : 0;
@@ -96,7 +96,7 @@ static const struct view_column slots[] = {{"slot_name", 0, false},  {"slot_type
                                            {"active", 2, false},     {"restart_lsn", 3, false},
                                            {"wal_status", 4, false}, {0}};
 
-static void slot_cell(struct tell *tell, uint64_t row, unsigned field, struct datum *datum)
+static void slot_cell(struct console *tell, uint64_t row, unsigned field, struct datum *datum)
 {
     struct slot_row slot;
     if (!replication_slot_row(tell->world, tell->id, (uint32_t)row - 1, &slot))
@@ -110,7 +110,7 @@ static void slot_cell(struct tell *tell, uint64_t row, unsigned field, struct da
 }
 
 /* PostgreSQL has a row only while the process that receives is there. */
-static uint64_t receiver_next(struct tell *tell, uint64_t row)
+static uint64_t receiver_next(struct console *tell, uint64_t row)
 {
     struct receiver_row receiver;
     return row == 0 && replication_receiver(tell->world, tell->id, &receiver) &&
@@ -132,7 +132,7 @@ static const struct view_column slave_status[] = {
     {"Seconds_Behind_Master", 6, false}, {"Last_IO_Error", 7, false},
     {"Last_SQL_Error", 10, false},       {0}};
 
-static void receiver_cell(struct tell *tell, uint64_t row, unsigned field, struct datum *datum)
+static void receiver_cell(struct console *tell, uint64_t row, unsigned field, struct datum *datum)
 {
     struct receiver_row r;
     (void)row;
@@ -161,51 +161,53 @@ static void receiver_cell(struct tell *tell, uint64_t row, unsigned field, struc
     item_put(&items[field], datum);
 }
 
-static bool threads_set_running(struct tell *tell, bool running)
+static bool threads_set_running(struct console *tell, bool running)
 {
-    const bool is_removed = !tell->mariadb && tell_is(tell, "SLAVE");
+    const bool is_removed = !tell->mariadb && console_is(tell, "SLAVE");
     bool io = false, sql = false;
-    if (!tell_takes(tell, "REPLICA") && !tell_takes(tell, "SLAVE"))
-        return tell_fail_lab(tell, ERROR_SQL_NOT_SIMULATED, running ? "START" : "STOP");
+    if (!console_takes(tell, "REPLICA") && !console_takes(tell, "SLAVE"))
+        return console_fail_lab(tell, ERROR_SQL_NOT_SIMULATED, running ? "START" : "STOP");
     do {
-        io = tell_takes(tell, "IO_THREAD") || io;
-        sql = tell_takes(tell, "SQL_THREAD") || sql;
-    } while (tell_takes(tell, ","));
-    if (!tell_ends(tell))
+        io = console_takes(tell, "IO_THREAD") || io;
+        sql = console_takes(tell, "SQL_THREAD") || sql;
+    } while (console_takes(tell, ","));
+    if (!console_ends(tell))
         return false;
     if (sql_of(tell->world, tell->id)->replication.standby != 0)
         replication_set_running(tell->world, tell->id, io || !sql, sql || !io, running);
     else if (running)
-        return tell_fail(tell, NULL, "",
-                         tell->mariadb ? "1200 (HY000): Misconfigured slave: MASTER_HOST was not "
-                                         "set; Fix in config file or with CHANGE MASTER TO"
-                                       : "1200 (HY000): The server is not configured as replica; "
-                                         "fix in config file or with CHANGE REPLICATION SOURCE TO",
-                         NULL, NULL);
+        return console_fail(tell, NULL, "",
+                            tell->mariadb
+                                ? "1200 (HY000): Misconfigured slave: MASTER_HOST was not "
+                                  "set; Fix in config file or with CHANGE MASTER TO"
+                                : "1200 (HY000): The server is not configured as replica; "
+                                  "fix in config file or with CHANGE REPLICATION SOURCE TO",
+                            NULL, NULL);
     if (is_removed)
-        tell_note(tell, "1064 (42000)", "use", running ? "START REPLICA" : "STOP REPLICA");
-    return tell_done(tell, "");
+        console_note(tell, "1064 (42000)", "use", running ? "START REPLICA" : "STOP REPLICA");
+    return console_done(tell, "");
 }
 
-bool tell_start(struct tell *tell)
+bool console_start(struct console *tell)
 {
-    return tell_takes(tell, "TRANSACTION") ? tell_fail_lab(tell, ERROR_SQL_NO_TRANSACTION, "START")
-                                           : threads_set_running(tell, true);
+    return console_takes(tell, "TRANSACTION")
+               ? console_fail_lab(tell, ERROR_SQL_NO_TRANSACTION, "START")
+               : threads_set_running(tell, true);
 }
 
-bool tell_stop(struct tell *tell)
+bool console_stop(struct console *tell)
 {
     return threads_set_running(tell, false);
 }
 
-static uint64_t binlog_next(struct tell *tell, uint64_t row)
+static uint64_t binlog_next(struct console *tell, uint64_t row)
 {
     return row == 0 && sql_of(tell->world, tell->id)->set.log_bin != 0;
 }
 
 static const struct view_column binlog[] = {{"File", 0, false}, {"Position", 1, false}, {0}};
 
-static void binlog_cell(struct tell *tell, uint64_t row, unsigned field, struct datum *datum)
+static void binlog_cell(struct console *tell, uint64_t row, unsigned field, struct datum *datum)
 {
     const struct sql_files *files = &sql_of(tell->world, tell->id)->log.bin;
     struct text text = datum_text(datum);
@@ -222,7 +224,7 @@ static const struct view_column archiver[] = {{"archived_count", 0, false},
                                               {"last_failed_time", 3, false},
                                               {0}};
 
-static void archiver_cell(struct tell *tell, uint64_t row, unsigned field, struct datum *datum)
+static void archiver_cell(struct console *tell, uint64_t row, unsigned field, struct datum *datum)
 {
     const struct archiver_row a = backup_archiver(tell->world, tell->id);
     const struct item items[] = {NUMBER(a.archived), TIME(a.archived_ns), NUMBER(a.failed),
@@ -235,7 +237,7 @@ static const struct view_column database[] = {
     {"datname", 0, false},       {"numbackends", 1, false}, {"xact_commit", 2, false},
     {"xact_rollback", 3, false}, {"deadlocks", 4, false},   {0}};
 
-static void database_cell(struct tell *tell, uint64_t row, unsigned field, struct datum *datum)
+static void database_cell(struct console *tell, uint64_t row, unsigned field, struct datum *datum)
 {
     const struct sql *db = sql_of(tell->world, tell->id);
     const struct item items[] = {WORDS("app"), NUMBER(db->connections + 1), NUMBER(db->commits),
@@ -245,7 +247,8 @@ static void database_cell(struct tell *tell, uint64_t row, unsigned field, struc
 }
 
 /* A row of SHOW STATUS, from 1; false: there are no more.  The asker counts, too. */
-static bool status_read(const struct tell *tell, uint64_t row, const char **name, struct item *item)
+static bool status_read(const struct console *tell, uint64_t row, const char **name,
+                        struct item *item)
 {
     const struct sql *db = sql_of(tell->world, tell->id);
     uint64_t clients = db->set.semi_sync ? replication_replicas(tell->world, tell->id) : 0;
@@ -279,7 +282,7 @@ static bool status_read(const struct tell *tell, uint64_t row, const char **name
     return true;
 }
 
-static uint64_t status_next(struct tell *tell, uint64_t row)
+static uint64_t status_next(struct console *tell, uint64_t row)
 {
     const char *name;
     struct item item;
@@ -289,7 +292,7 @@ static uint64_t status_next(struct tell *tell, uint64_t row)
     return 0;
 }
 
-static void status_cell(struct tell *tell, uint64_t row, unsigned field, struct datum *datum)
+static void status_cell(struct console *tell, uint64_t row, unsigned field, struct datum *datum)
 {
     const char *name;
     struct item item;
@@ -303,13 +306,13 @@ static void status_cell(struct tell *tell, uint64_t row, unsigned field, struct 
 }
 
 /* Names with a blank are only for SHOW. */
-const struct view tell_copy_views[] = {
+const struct view console_copy_views[] = {
     {"pg_stat_replication", IN_POSTGRES, replicas, replica_next, replica_cell},
     {"pg_replication_slots", IN_POSTGRES, slots, slot_next, slot_cell},
     {"pg_stat_wal_receiver", IN_POSTGRES, receiver, receiver_next, receiver_cell},
     {"pg_stat_archiver", IN_POSTGRES, archiver, only_next, archiver_cell},
     {"pg_stat_database", IN_POSTGRES, database, only_next, database_cell},
-    {"global_status", IN_INNODB, tell_variable_columns, status_next, status_cell},
+    {"global_status", IN_INNODB, console_variable_columns, status_next, status_cell},
     {"replica hosts", IN_INNODB, replica_hosts, replica_next, replica_cell},
     {"replica status", IN_MYSQL, replica_status, receiver_next, receiver_cell},
     {"replica status", IN_MARIADB, slave_status, receiver_next, receiver_cell},

@@ -5,14 +5,14 @@
 #define STARS "***************************"
 
 struct cell {
-    char words[TELL_TEXT_BYTES];
+    char words[CONSOLE_TEXT_BYTES];
     size_t width;
     bool is_number;
 };
 
 struct layout {
-    size_t widths[TELL_COLUMNS];
-    bool right[TELL_COLUMNS];
+    size_t widths[CONSOLE_COLUMNS];
+    bool right[CONSOLE_COLUMNS];
     size_t widest_name;
 };
 
@@ -22,14 +22,14 @@ static void cell_read(struct query *query, unsigned column, struct cell *cell)
     struct text text = TEXT_CLEARED(cell->words);
     query_value(query, query->columns.at[column].node, &datum);
     datum_add(query->tell, &text, &datum);
-    cell->width = tell_width(cell->words, text.used);
+    cell->width = console_width(cell->words, text.used);
     cell->is_number =
         datum.type == DATUM_NUMBER || (datum.type == DATUM_BOOLEAN && query->tell->mysql);
 }
 
 static size_t name_width(const struct query *query, unsigned column)
 {
-    return tell_width(query->columns.at[column].name, TELL_NAME_BYTES);
+    return console_width(query->columns.at[column].name, CONSOLE_NAME_BYTES);
 }
 
 /* Each value is asked for once here: this is where signals go out. */
@@ -123,11 +123,12 @@ static void vertical_add(struct query *query, const struct group *groups, uint32
 
 void query_print(struct query *query, const struct group *groups, uint32_t count)
 {
-    const struct tell *tell = query->tell;
+    const struct console *tell = query->tell;
     struct layout layout = {0};
     measure(query, groups, count, &layout);
     if (tell->own_signal != SQL_FINE)
-        person_error_add(tell->answer, tell->world, tell->id, (enum sql_error)tell->own_signal, 0);
+        admin_session_error_add(tell->answer, tell->world, tell->id,
+                                (enum sql_error)tell->own_signal, 0);
     if (tell->failed || tell->own_signal != SQL_FINE)
         return;
     if (tell->mysql && count == 0) {

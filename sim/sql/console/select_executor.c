@@ -28,42 +28,43 @@ static bool column_find(struct query *query, struct node *node)
         "flush_lag "
         "active_pid safe_wal_size confirmed_flush_lsn transactionid virtualxid unit n_dead_tup "
         "table_schema trx_id trx_weight trx_isolation_level";
-    char name[TELL_NAME_BYTES];
+    char name[CONSOLE_NAME_BYTES];
     token_text(&node->token, name, sizeof name);
     const struct view_column *column = query->view != NULL ? query->view->columns : NULL;
     for (; column != NULL && column->name != NULL; column++)
-        if (tell_same(name, strlen(name), column->name)) {
+        if (console_same(name, strlen(name), column->name)) {
             node->number = column->field;
             return true;
         }
-    if (query->view != NULL && tell_is_listed(name, left_out))
-        return tell_fail_lab(query->tell, ERROR_SQL_NOT_SIMULATED, name);
-    return tell_fail(query->tell, node->token.at, "column \"{0}\" does not exist",
-                     "1054 (42S22): Unknown column '{0}' in 'field list'", name, NULL);
+    if (query->view != NULL && console_is_listed(name, left_out))
+        return console_fail_lab(query->tell, ERROR_SQL_NOT_SIMULATED, name);
+    return console_fail(query->tell, node->token.at, "column \"{0}\" does not exist",
+                        "1054 (42S22): Unknown column '{0}' in 'field list'", name, NULL);
 }
 
 /* `of_group`: it is asked for a group, and else for one row. */
 static bool fits(struct query *query, uint8_t index, bool of_group)
 {
     const struct node *node = &query->nodes[index];
-    char name[TELL_NAME_BYTES];
+    char name[CONSOLE_NAME_BYTES];
     if (index == 0)
         return true;
     for (unsigned i = 0; of_group && i < query->groups.count; i++)
         if (is_same(query, index, query->groups.at[i].node))
             return true;
     if (is_aggregate(node) && !of_group)
-        return tell_fail(query->tell, node->token.at, "aggregate functions are not allowed here",
-                         "1111 (HY000): Invalid use of group function", NULL, NULL);
+        return console_fail(query->tell, node->token.at, "aggregate functions are not allowed here",
+                            "1111 (HY000): Invalid use of group function", NULL, NULL);
     if (node->type == NODE_COLUMN && of_group && !query->tell->mariadb) {
         token_text(&node->token, name, sizeof name);
-        return tell_fail(query->tell, NULL,
-                         "column \"{1}.{0}\" must appear in the GROUP BY clause or be used in an "
-                         "aggregate function",
-                         "1055 (42000): Expression of SELECT list is not in GROUP BY clause and "
-                         "contains nonaggregated column '{1}.{0}'; this is incompatible with "
-                         "sql_mode=only_full_group_by",
-                         name, query->view->name);
+        return console_fail(
+            query->tell, NULL,
+            "column \"{1}.{0}\" must appear in the GROUP BY clause or be used in an "
+            "aggregate function",
+            "1055 (42000): Expression of SELECT list is not in GROUP BY clause and "
+            "contains nonaggregated column '{1}.{0}'; this is incompatible with "
+            "sql_mode=only_full_group_by",
+            name, query->view->name);
     }
     of_group = of_group && !is_aggregate(node);
     return fits(query, node->left, of_group) && fits(query, node->right, of_group);
@@ -84,7 +85,7 @@ static bool query_check(struct query *query)
         /* The rows of a table are numbers and no more. */
         if (query->counted && (node->left != 0 || node->type == NODE_COLUMN || query->where != 0 ||
                                !query->aggregates))
-            return tell_fail_lab(query->tell, ERROR_SQL_ONLY_COUNT, NULL);
+            return console_fail_lab(query->tell, ERROR_SQL_ONLY_COUNT, NULL);
         if (node->type == NODE_COLUMN && !column_find(query, node))
             return false;
     }

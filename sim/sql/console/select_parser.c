@@ -41,7 +41,7 @@ static const struct sign {
 
 static uint8_t too_long(struct query *query)
 {
-    tell_fail_lab(query->tell, ERROR_SQL_TOO_LONG, NULL);
+    console_fail_lab(query->tell, ERROR_SQL_TOO_LONG, NULL);
     return 0;
 }
 
@@ -49,7 +49,7 @@ uint8_t query_node(struct query *query, enum node_type type, uint8_t left, uint8
 {
     if (query->tell->failed)
         return 0;
-    if (query->node_count == TELL_NODES)
+    if (query->node_count == CONSOLE_NODES)
         return too_long(query);
     query->nodes[++query->node_count] = (struct node){
         .type = (uint8_t)type, .left = left, .right = right, .token = query->tell->token};
@@ -69,15 +69,15 @@ static uint8_t literal(struct query *query, enum datum_type type)
     struct datum datum;
     if (node != 0)
         query_value(query, node, &datum); /* says what is wrong with it */
-    tell_next(query->tell);
+    console_next(query->tell);
     return node;
 }
 
 static uint8_t aggregate(struct query *query, enum node_type type)
 {
-    struct tell *tell = query->tell;
-    uint8_t of = type == NODE_COUNT && tell_takes(tell, "*") ? 0 : query_expression(query);
-    tell_needs(tell, ")");
+    struct console *tell = query->tell;
+    uint8_t of = type == NODE_COUNT && console_takes(tell, "*") ? 0 : query_expression(query);
+    console_needs(tell, ")");
     query->aggregates = true;
     return query_node(query, type, of, 0);
 }
@@ -88,23 +88,23 @@ static uint8_t call(struct query *query, const char *name, const char *at)
     static const char left_out[] =
         "avg coalesce concat database date_trunc length lower pg_database_size "
         "pg_sleep pg_switch_wal round sleep substr substring upper";
-    struct tell *tell = query->tell;
+    struct console *tell = query->tell;
     uint8_t arguments[2] = {0, 0};
     unsigned count = 0;
     for (unsigned i = 0; i < sizeof aggregates / sizeof aggregates[0]; i++)
-        if (tell_same(name, strlen(name), aggregates[i]))
+        if (console_same(name, strlen(name), aggregates[i]))
             return aggregate(query, (enum node_type)(NODE_COUNT + i));
-    while (!tell->failed && !tell_is(tell, ")") && (count == 0 || tell_needs(tell, ",")))
+    while (!tell->failed && !console_is(tell, ")") && (count == 0 || console_needs(tell, ",")))
         arguments[count++ != 0] = query_expression(query);
-    tell_needs(tell, ")");
-    const struct function *function = tell_function(tell, name);
-    if (function == NULL && tell_is_listed(name, left_out))
-        return tell_fail_lab(tell, ERROR_SQL_NOT_SIMULATED, name);
+    console_needs(tell, ")");
+    const struct function *function = console_function(tell, name);
+    if (function == NULL && console_is_listed(name, left_out))
+        return console_fail_lab(tell, ERROR_SQL_NOT_SIMULATED, name);
     if (function == NULL || count < function->least || count > function->most)
-        return tell_fail(tell, at, "function {0}({1}) does not exist",
-                         "1305 (42000): FUNCTION app.{0} does not exist", name,
-                         count == 0 ? "" : "unknown");
-    if (function->acts && query->act_count == TELL_ACTS)
+        return console_fail(tell, at, "function {0}({1}) does not exist",
+                            "1305 (42000): FUNCTION app.{0} does not exist", name,
+                            count == 0 ? "" : "unknown");
+    if (function->acts && query->act_count == CONSOLE_ACTS)
         return too_long(query);
     uint8_t node = query_node(query, NODE_CALL, arguments[0], arguments[1]);
     query->nodes[node].function = function;
@@ -115,38 +115,39 @@ static uint8_t call(struct query *query, const char *name, const char *at)
 /* A column, a function or a setting; the node's token is the last part of a.b.c. */
 static uint8_t named(struct query *query, enum node_type type)
 {
-    struct tell *tell = query->tell;
-    char name[TELL_NAME_BYTES];
+    struct console *tell = query->tell;
+    char name[CONSOLE_NAME_BYTES];
     struct token last;
     do {
         last = tell->token;
-        if (!tell_name(tell, name))
+        if (!console_name(tell, name))
             return 0;
-    } while (tell_takes(tell, "."));
-    uint8_t node = type == NODE_COLUMN && tell_takes(tell, "(") ? call(query, name, last.at)
-                                                                : query_node(query, type, 0, 0);
+    } while (console_takes(tell, "."));
+    uint8_t node = type == NODE_COLUMN && console_takes(tell, "(") ? call(query, name, last.at)
+                                                                   : query_node(query, type, 0, 0);
     query->nodes[node].token = last;
     return node;
 }
 
 static uint8_t single(struct query *query)
 {
-    struct tell *tell = query->tell;
-    if (tell_takes(tell, "(")) {
+    struct console *tell = query->tell;
+    if (console_takes(tell, "(")) {
         uint8_t node = query_expression(query);
-        return tell_needs(tell, ")") ? node : 0;
+        return console_needs(tell, ")") ? node : 0;
     }
-    if (tell->mysql && tell_takes(tell, "@@"))
+    if (tell->mysql && console_takes(tell, "@@"))
         return named(query, NODE_SETTING);
     if (tell->token.type == TOKEN_NUMBER || tell->token.type == TOKEN_STRING)
         return literal(query, tell->token.type == TOKEN_NUMBER ? DATUM_NUMBER : DATUM_TEXT);
-    if (tell_is_one_of(tell, "TRUE FALSE NULL"))
-        return literal(query, tell_is(tell, "NULL") ? DATUM_NULL : DATUM_BOOLEAN);
-    if (tell_takes(tell, "INTERVAL"))
+    if (console_is_one_of(tell, "TRUE FALSE NULL"))
+        return literal(query, console_is(tell, "NULL") ? DATUM_NULL : DATUM_BOOLEAN);
+    if (console_takes(tell, "INTERVAL"))
         return tell->token.type == TOKEN_STRING
                    ? literal(query, DATUM_INTERVAL)
-                   : tell_fail_lab(tell, ERROR_SQL_NOT_SIMULATED, "INTERVAL");
-    return tell_is_one_of(tell, reserved) ? tell_fail_syntax(tell) : named(query, NODE_COLUMN);
+                   : console_fail_lab(tell, ERROR_SQL_NOT_SIMULATED, "INTERVAL");
+    return console_is_one_of(tell, reserved) ? console_fail_syntax(tell)
+                                             : named(query, NODE_COLUMN);
 }
 
 /* a IN (b, c) is a = b OR a = c. */
@@ -154,36 +155,36 @@ static uint8_t one_of(struct query *query, uint8_t left)
 {
     uint8_t all = 0;
     if (query->nodes[left].type >= NODE_CALL) /* it would be worked out once for each */
-        return tell_fail_lab(query->tell, ERROR_SQL_NOT_SIMULATED, "(...) IN");
+        return console_fail_lab(query->tell, ERROR_SQL_NOT_SIMULATED, "(...) IN");
     do {
         uint8_t right = query_expression(query);
         uint8_t same = numbered(query, query_node(query, NODE_COMPARE, left, right), EQUAL);
         all = all != 0 ? query_node(query, NODE_OR, all, same) : same;
-    } while (!query->tell->failed && tell_takes(query->tell, ","));
-    return tell_needs(query->tell, ")") ? all : 0;
+    } while (!query->tell->failed && console_takes(query->tell, ","));
+    return console_needs(query->tell, ")") ? all : 0;
 }
 
-static const struct sign *sign_take(struct tell *tell, enum level level)
+static const struct sign *sign_take(struct console *tell, enum level level)
 {
     for (size_t i = 0; i < sizeof signs / sizeof signs[0] && !tell->failed; i++)
-        if (signs[i].level == level && tell_takes(tell, signs[i].words))
+        if (signs[i].level == level && console_takes(tell, signs[i].words))
             return &signs[i];
     return NULL;
 }
 
 static uint8_t at_level(struct query *query, enum level level)
 {
-    struct tell *tell = query->tell;
-    char type[TELL_NAME_BYTES];
+    struct console *tell = query->tell;
+    char type[CONSOLE_NAME_BYTES];
     unsigned nots = 0;
     if (level == LEVEL_SINGLE) {
-        uint8_t node =
-            tell_takes(tell, "-") ? query_node(query, NODE_MINUS, 0, single(query)) : single(query);
-        while (!tell->failed && !tell->mysql && tell_takes(tell, "::"))
-            tell_name(tell, type); /* a text becomes what it is compared with, anyway */
+        uint8_t node = console_takes(tell, "-") ? query_node(query, NODE_MINUS, 0, single(query))
+                                                : single(query);
+        while (!tell->failed && !tell->mysql && console_takes(tell, "::"))
+            console_name(tell, type); /* a text becomes what it is compared with, anyway */
         return node;
     }
-    while (level == LEVEL_COMPARE && tell_takes(tell, "NOT"))
+    while (level == LEVEL_COMPARE && console_takes(tell, "NOT"))
         nots++;
     uint8_t left = at_level(query, level + 1);
     for (const struct sign *sign; (sign = sign_take(tell, level)) != NULL;) {
@@ -210,7 +211,7 @@ uint8_t query_expression(struct query *query)
 
 static struct output *output_add(struct query *query, struct outputs *outputs, uint8_t node)
 {
-    if (outputs->count == TELL_COLUMNS)
+    if (outputs->count == CONSOLE_COLUMNS)
         too_long(query);
     if (query->tell->failed)
         return NULL;
@@ -221,10 +222,10 @@ static struct output *output_add(struct query *query, struct outputs *outputs, u
 bool query_all_columns(struct query *query)
 {
     if (query->counted)
-        return tell_fail_lab(query->tell, ERROR_SQL_ONLY_COUNT, NULL);
+        return console_fail_lab(query->tell, ERROR_SQL_ONLY_COUNT, NULL);
     if (query->view == NULL)
-        return tell_fail(query->tell, NULL, "SELECT * with no tables specified is not valid",
-                         "1096 (HY000): No tables used", NULL, NULL);
+        return console_fail(query->tell, NULL, "SELECT * with no tables specified is not valid",
+                            "1096 (HY000): No tables used", NULL, NULL);
     for (const struct view_column *column = query->view->columns; column->name != NULL; column++) {
         if (column->rare)
             continue;
@@ -241,16 +242,16 @@ bool query_all_columns(struct query *query)
 /* psql heads a column with the name of its column or function, mysql with what was typed. */
 static bool column_read(struct query *query)
 {
-    struct tell *tell = query->tell;
+    struct console *tell = query->tell;
     struct token typed = {TOKEN_SIGN, tell->token.at, 0};
-    if (tell_takes(tell, "*"))
+    if (console_takes(tell, "*"))
         return query_all_columns(query);
     struct output *output = output_add(query, &query->columns, query_expression(query));
     if (output == NULL)
         return false;
-    if (tell_takes(tell, "AS") ||
-        (tell->token.type == TOKEN_WORD && !tell_is_one_of(tell, reserved)))
-        return tell_name(tell, output->name);
+    if (console_takes(tell, "AS") ||
+        (tell->token.type == TOKEN_WORD && !console_is_one_of(tell, reserved)))
+        return console_name(tell, output->name);
     const struct node *node = &query->nodes[output->node];
     typed.bytes = (size_t)(tell->behind - typed.at);
     if (node->type == NODE_COLUMN ||
@@ -270,22 +271,23 @@ static uint8_t key_read(struct query *query)
     uint8_t node = query_expression(query);
     const struct node *key = &query->nodes[node];
     struct datum place = {0};
-    char name[TELL_NAME_BYTES];
+    char name[CONSOLE_NAME_BYTES];
     if (node == 0)
         return 0;
     token_text(&key->token, name, sizeof name);
     if (key->type == NODE_VALUE && key->number == DATUM_NUMBER)
         query_value(query, node, &place);
     for (unsigned i = 0; i < query->columns.count; i++)
-        if (place.number == i + 1 || (key->type == NODE_COLUMN &&
-                                      tell_same(name, strlen(name), query->columns.at[i].name))) {
+        if (place.number == i + 1 ||
+            (key->type == NODE_COLUMN &&
+             console_same(name, strlen(name), query->columns.at[i].name))) {
             query->node_count--;
             return query->columns.at[i].node;
         }
     if (place.type == DATUM_NULL)
         return node;
-    return tell_fail(query->tell, key->token.at, "position {0} is not in select list",
-                     "1054 (42S22): Unknown column '{0}' in 'order clause'", name, NULL);
+    return console_fail(query->tell, key->token.at, "position {0} is not in select list",
+                        "1054 (42S22): Unknown column '{0}' in 'order clause'", name, NULL);
 }
 
 static void keys_read(struct query *query, struct outputs *keys)
@@ -294,56 +296,57 @@ static void keys_read(struct query *query, struct outputs *keys)
         struct output *key = output_add(query, keys, key_read(query));
         if (key == NULL)
             return;
-        if (keys == &query->order && !tell_takes(query->tell, "ASC"))
-            key->descending = tell_takes(query->tell, "DESC");
-    } while (tell_takes(query->tell, ","));
+        if (keys == &query->order && !console_takes(query->tell, "ASC"))
+            key->descending = console_takes(query->tell, "DESC");
+    } while (console_takes(query->tell, ","));
 }
 
 /* What follows FROM.  It is read before the columns, which depend on it. */
 static bool from_read(struct query *query)
 {
-    struct tell *tell = query->tell;
-    char name[TELL_NAME_BYTES], alias[TELL_NAME_BYTES];
+    struct console *tell = query->tell;
+    char name[CONSOLE_NAME_BYTES], alias[CONSOLE_NAME_BYTES];
     const char *at = tell->token.at;
-    if (tell_takes(tell, "(") || !tell_last_name(tell, name))
-        return tell_fail_syntax(tell);
-    if (tell_takes(tell, "AS") ||
-        (tell->token.type == TOKEN_WORD && !tell_is_one_of(tell, reserved)))
-        tell_name(tell, alias);
-    if (tell_is(tell, ",") || tell_is(tell, "("))
-        return tell_fail_lab(tell, ERROR_SQL_NOT_SIMULATED,
-                             tell_is(tell, ",") ? "JOIN" : "FROM f()");
-    query->view = tell_view(tell, name);
+    if (console_takes(tell, "(") || !console_last_name(tell, name))
+        return console_fail_syntax(tell);
+    if (console_takes(tell, "AS") ||
+        (tell->token.type == TOKEN_WORD && !console_is_one_of(tell, reserved)))
+        console_name(tell, alias);
+    if (console_is(tell, ",") || console_is(tell, "("))
+        return console_fail_lab(tell, ERROR_SQL_NOT_SIMULATED,
+                                console_is(tell, ",") ? "JOIN" : "FROM f()");
+    query->view = console_view(tell, name);
     return query->view != NULL || query_from_table(query, name, at);
 }
 
 bool query_read(struct query *query)
 {
-    struct tell *tell = query->tell;
+    struct console *tell = query->tell;
     const struct token first = tell->token;
-    for (int depth = 0; tell->token.type != TOKEN_END && !tell_is(tell, ";") &&
-                        (depth != 0 || !tell_is(tell, "FROM"));
-         tell_next(tell))
-        depth += tell_is(tell, "(") - tell_is(tell, ")");
-    bool from = tell_takes(tell, "FROM");
+    for (int depth = 0; tell->token.type != TOKEN_END && !console_is(tell, ";") &&
+                        (depth != 0 || !console_is(tell, "FROM"));
+         console_next(tell))
+        depth += console_is(tell, "(") - console_is(tell, ")");
+    bool from = console_takes(tell, "FROM");
     if (from && !from_read(query))
         return false;
     const struct token rest = tell->token;
     tell->token = first;
-    while (column_read(query) && tell_takes(tell, ","))
+    while (column_read(query) && console_takes(tell, ","))
         continue;
-    if (from && tell_needs(tell, "FROM"))
+    if (from && console_needs(tell, "FROM"))
         tell->token = rest;
-    if (tell_takes(tell, "WHERE"))
+    if (console_takes(tell, "WHERE"))
         query->where = query_expression(query);
-    if (tell_takes(tell, "GROUP BY"))
+    if (console_takes(tell, "GROUP BY"))
         keys_read(query, &query->groups);
-    if (tell_takes(tell, "ORDER BY"))
+    if (console_takes(tell, "ORDER BY"))
         keys_read(query, &query->order);
-    if (tell_takes(tell, "LIMIT") && (tell->token.type == TOKEN_NUMBER || tell_fail_syntax(tell))) {
+    if (console_takes(tell, "LIMIT") &&
+        (tell->token.type == TOKEN_NUMBER || console_fail_syntax(tell))) {
         struct datum limit;
         query_value(query, literal(query, DATUM_NUMBER), &limit);
         query->limit = (uint64_t)limit.number;
     }
-    return !tell->failed && tell_ends(tell);
+    return !tell->failed && console_ends(tell);
 }

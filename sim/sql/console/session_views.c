@@ -51,12 +51,12 @@ static const struct {
 };
 
 /* The row behind those of the sessions is the asker's own. */
-static uint64_t own_row(const struct tell *tell)
+static uint64_t own_row(const struct console *tell)
 {
     return sql_of(tell->world, tell->id)->sessions.used + 1u;
 }
 
-static struct sql_session session_of(const struct tell *tell, uint64_t row)
+static struct sql_session session_of(const struct console *tell, uint64_t row)
 {
     uint64_t now = tell->world->now_ns;
     if (row != own_row(tell))
@@ -69,7 +69,7 @@ static struct sql_session session_of(const struct tell *tell, uint64_t row)
                                 .state_ns = now};
 }
 
-uint32_t tell_session_of(const struct tell *tell, uint64_t pid)
+uint32_t console_session_of(const struct console *tell, uint64_t pid)
 {
     uint32_t likely = tell->likely;
     const struct sql *db = sql_of(tell->world, tell->id);
@@ -84,7 +84,7 @@ uint32_t tell_session_of(const struct tell *tell, uint64_t pid)
     return 0;
 }
 
-static uint64_t session_next(struct tell *tell, uint64_t row)
+static uint64_t session_next(struct console *tell, uint64_t row)
 {
     while (++row <= own_row(tell)) {
         unsigned state = session_of(tell, row).state;
@@ -100,7 +100,7 @@ static bool is_at_work(const struct sql_session *session)
 }
 
 /* InnoDB hears of a transaction with its first row: not while it waits for its table. */
-static uint64_t transaction_next(struct tell *tell, uint64_t row)
+static uint64_t transaction_next(struct console *tell, uint64_t row)
 {
     while (++row < own_row(tell)) {
         const struct sql_session session = session_of(tell, row);
@@ -141,7 +141,7 @@ static const char *statement_words(unsigned type, bool mysql)
     }
 }
 
-static void query_put(const struct tell *tell, const struct sql_session *session,
+static void query_put(const struct console *tell, const struct sql_session *session,
                       struct datum *datum)
 {
     char key[24];
@@ -163,7 +163,7 @@ static void query_put(const struct tell *tell, const struct sql_session *session
     }
     /* The asker's own would make the column as wide as it is long. */
     struct token own = {TOKEN_SIGN, tell->statement, strcspn(tell->statement, ";\\")};
-    token_text(&own, datum->text, TELL_NAME_BYTES);
+    token_text(&own, datum->text, CONSOLE_NAME_BYTES);
 }
 
 static const char *state_words(const struct sql_session *session)
@@ -174,7 +174,7 @@ static const char *state_words(const struct sql_session *session)
                                      : "idle";
 }
 
-static const char *wait_words(const struct tell *tell, uint32_t row, unsigned state)
+static const char *wait_words(const struct console *tell, uint32_t row, unsigned state)
 {
     const struct lock_set set = lock_set_of(tell->world, tell->id);
     if (state == SESSION_WAITS_TABLE &&
@@ -184,7 +184,7 @@ static const char *wait_words(const struct tell *tell, uint32_t row, unsigned st
     return wanted != 0 && claim_at(&set, wanted)->step == ROW_QUEUED ? "tuple" : states[state].wait;
 }
 
-static const char *words_of(const struct tell *tell, const struct sql_session *session,
+static const char *words_of(const struct console *tell, const struct sql_session *session,
                             unsigned field)
 {
     const struct component *peer = component_at(tell->world, session->peer);
@@ -230,7 +230,7 @@ static const char *words_of(const struct tell *tell, const struct sql_session *s
     }
 }
 
-static void session_cell(struct tell *tell, uint64_t row, unsigned field, struct datum *datum)
+static void session_cell(struct console *tell, uint64_t row, unsigned field, struct datum *datum)
 {
     const struct sql_session session = session_of(tell, row);
     struct lock_claim wait;
@@ -267,7 +267,7 @@ static void session_cell(struct tell *tell, uint64_t row, unsigned field, struct
 }
 
 /* PostgreSQL keeps a row's lock in the row: pg_locks has only those who wait for it. */
-static uint64_t claim_next(struct tell *tell, uint64_t row)
+static uint64_t claim_next(struct console *tell, uint64_t row)
 {
     const struct lock_set set = lock_set_of(tell->world, tell->id);
     while (++row <= set.locks->claims.used) {
@@ -279,7 +279,7 @@ static uint64_t claim_next(struct tell *tell, uint64_t row)
     return 0;
 }
 
-static void claim_cell(struct tell *tell, uint64_t row, unsigned field, struct datum *datum)
+static void claim_cell(struct console *tell, uint64_t row, unsigned field, struct datum *datum)
 {
     static const char *const modes[] = {"", "AccessShareLock", "RowExclusiveLock",
                                         "AccessExclusiveLock", "ShareLock"};
@@ -348,7 +348,7 @@ static const struct view_column transactions[] = {{"trx_state", FIELD_TRX_STATE,
                                                   {"trx_rows_modified", FIELD_ROWS_CHANGED, true},
                                                   {0}};
 
-const struct view tell_session_views[] = {
+const struct view console_session_views[] = {
     {"pg_stat_activity", IN_POSTGRES, activity, session_next, session_cell},
     {"pg_locks", IN_POSTGRES, locks, claim_next, claim_cell},
     {"processlist", IN_INNODB, processes, session_next, session_cell},

@@ -57,7 +57,7 @@ static const char *const isolation_levels[][2] = {{"read committed", "READ-COMMI
                                                   {"serializable", "SERIALIZABLE"},
                                                   {"read uncommitted", "READ-UNCOMMITTED"}};
 
-static void parameter_show(const struct tell *tell, unsigned place, struct datum *datum)
+static void parameter_show(const struct console *tell, unsigned place, struct datum *datum)
 {
     const struct parameter *row = &component_kind(tell->world, tell->id)->parameters[place];
     uint64_t value = parameter_get(tell->world, tell->id, place);
@@ -77,7 +77,7 @@ static void parameter_show(const struct tell *tell, unsigned place, struct datum
         postgres_add(&text, is_ns ? value / MS_NS : value, !is_size);
 }
 
-static void fixed_show(const struct tell *tell, size_t i, struct datum *datum)
+static void fixed_show(const struct console *tell, size_t i, struct datum *datum)
 {
     const struct sql *db = sql_of(tell->world, tell->id);
     const char *read_only = db->replication.standby || db->set.read_only ? "on" : "off";
@@ -85,30 +85,30 @@ static void fixed_show(const struct tell *tell, size_t i, struct datum *datum)
 }
 
 /* FIXED: there is none. */
-static size_t fixed_find(const struct tell *tell, const char *name)
+static size_t fixed_find(const struct console *tell, const char *name)
 {
     size_t i = 0;
-    while (i < FIXED && !(tell_is_in(tell, fixed[i].in) && text_same_key(fixed[i].name, name)))
+    while (i < FIXED && !(console_is_in(tell, fixed[i].in) && text_same_key(fixed[i].name, name)))
         i++;
     return i;
 }
 
 /* -1 with the error. */
-static int parameter_need(struct tell *tell, const char *name)
+static int parameter_need(struct console *tell, const char *name)
 {
     int place = parameter_find(component_kind(tell->world, tell->id), name);
     if (place >= (int)restart_first_row(component_kind(tell->world, tell->id)) ||
         (!tell->mysql && text_same_key(name, "read_only")))
         place = -1;
-    if (place < 0 && (tell_is_listed(name, left_out) || fixed_find(tell, name) != FIXED))
-        tell_fail_lab(tell, ERROR_SQL_NOT_SIMULATED, name);
+    if (place < 0 && (console_is_listed(name, left_out) || fixed_find(tell, name) != FIXED))
+        console_fail_lab(tell, ERROR_SQL_NOT_SIMULATED, name);
     else if (place < 0)
-        tell_fail(tell, NULL, "unrecognized configuration parameter \"{0}\"",
-                  "1193 (HY000): Unknown system variable '{0}'", name, NULL);
+        console_fail(tell, NULL, "unrecognized configuration parameter \"{0}\"",
+                     "1193 (HY000): Unknown system variable '{0}'", name, NULL);
     return place;
 }
 
-bool tell_setting(struct tell *tell, const char *name, struct datum *datum)
+bool console_setting(struct console *tell, const char *name, struct datum *datum)
 {
     size_t i = fixed_find(tell, name);
     int place = i == FIXED ? parameter_need(tell, name) : -1;
@@ -122,15 +122,15 @@ bool tell_setting(struct tell *tell, const char *name, struct datum *datum)
 /* --- as a view: the parameters, then what is fixed; in the order of their names ----------------
  */
 
-static const char *setting_name(const struct tell *tell, uint64_t row)
+static const char *setting_name(const struct console *tell, uint64_t row)
 {
     const struct kind *kind = component_kind(tell->world, tell->id);
     if (row > kind->parameter_count)
-        return tell_is_in(tell, fixed[row - 1 - kind->parameter_count].in)
+        return console_is_in(tell, fixed[row - 1 - kind->parameter_count].in)
                    ? fixed[row - 1 - kind->parameter_count].name
                    : NULL;
     if (row > restart_first_row(kind) ||
-        tell_is_listed(kind->parameters[row - 1].name, of_the_lab) ||
+        console_is_listed(kind->parameters[row - 1].name, of_the_lab) ||
         (tell->mariadb && strcmp(kind->parameters[row - 1].name, WRITER_THREADS) == 0))
         return NULL;
     for (const struct old_name *old = kind->old_names; tell->mariadb && old->name != NULL; old++)
@@ -139,7 +139,7 @@ static const char *setting_name(const struct tell *tell, uint64_t row)
     return kind->parameters[row - 1].name;
 }
 
-static uint64_t setting_next(struct tell *tell, uint64_t row)
+static uint64_t setting_next(struct console *tell, uint64_t row)
 {
     const char *after = row != 0 ? setting_name(tell, row) : "", *least = NULL;
     uint64_t next = 0;
@@ -153,64 +153,64 @@ static uint64_t setting_next(struct tell *tell, uint64_t row)
     return next;
 }
 
-static void setting_cell(struct tell *tell, uint64_t row, unsigned field, struct datum *datum)
+static void setting_cell(struct console *tell, uint64_t row, unsigned field, struct datum *datum)
 {
     if (field == 0)
         datum_put_text(datum, setting_name(tell, row));
     else
-        tell_setting(tell, setting_name(tell, row), datum);
+        console_setting(tell, setting_name(tell, row), datum);
 }
 
 static const struct view_column settings[] = {{"name", 0, false}, {"setting", 1, false}, {0}};
-const struct view_column tell_variable_columns[] = {
+const struct view_column console_variable_columns[] = {
     {"Variable_name", 0, false}, {"Value", 1, false}, {"Variable_value", 1, true}, {0}};
-const struct view tell_setting_views[] = {
+const struct view console_setting_views[] = {
     {"pg_settings", IN_POSTGRES, settings, setting_next, setting_cell},
-    {"global_variables", IN_INNODB, tell_variable_columns, setting_next, setting_cell},
+    {"global_variables", IN_INNODB, console_variable_columns, setting_next, setting_cell},
     {0}};
 
 /* --- changes ---------------------------------------------------------------------------------- */
 
-static bool value_read(struct tell *tell, char words[TELL_TEXT_BYTES], bool *is_default)
+static bool value_read(struct console *tell, char words[CONSOLE_TEXT_BYTES], bool *is_default)
 {
-    if (!tell_takes(tell, "=") && !tell_takes(tell, ": =") && !tell_needs(tell, "TO"))
+    if (!console_takes(tell, "=") && !console_takes(tell, ": =") && !console_needs(tell, "TO"))
         return false;
-    *is_default = tell_is(tell, "DEFAULT");
+    *is_default = console_is(tell, "DEFAULT");
     struct token value = tell->token;
-    if (tell_takes(tell, "-"))
+    if (console_takes(tell, "-"))
         value.bytes = (size_t)(tell->token.at + tell->token.bytes - value.at);
     if (tell->token.type == TOKEN_END || tell->token.type >= TOKEN_OPEN)
-        return tell_fail_syntax(tell);
-    token_text(&value, words, TELL_TEXT_BYTES);
-    tell_next(tell);
-    return tell_ends(tell);
+        return console_fail_syntax(tell);
+    token_text(&value, words, CONSOLE_TEXT_BYTES);
+    console_next(tell);
+    return console_ends(tell);
 }
 
-static uint64_t *values_of(const struct tell *tell, bool file)
+static uint64_t *values_of(const struct console *tell, bool file)
 {
     const struct component *component = component_at(tell->world, tell->id);
     return arena_at(&tell->world->region, file ? component->file : component->running);
 }
 
-static const struct parameter *row_of(const struct tell *tell, unsigned place)
+static const struct parameter *row_of(const struct console *tell, unsigned place)
 {
     return &component_kind(tell->world, tell->id)->parameters[place];
 }
 
-static bool value_take(struct tell *tell, unsigned place, const char *words, uint64_t *value)
+static bool value_take(struct console *tell, unsigned place, const char *words, uint64_t *value)
 {
     const struct kind *kind = component_kind(tell->world, tell->id);
     const struct parameter *row = row_of(tell, place);
     uint64_t values[PARAMETERS_MOST];
-    char lower[TELL_TEXT_BYTES];
+    char lower[CONSOLE_TEXT_BYTES];
     struct error error;
     text_add_lower(&TEXT_CLEARED(lower), words);
     if (!tell->mysql && strcmp(row->name, ISOLATION) == 0 && strchr(lower, ' ') != NULL)
         *strchr(lower, ' ') = '-';
     if (row->unit == UNIT_BOOLEAN)
-        words = tell_is_listed(words, "1 on true")     ? "yes"
-                : tell_is_listed(words, "0 off false") ? "no"
-                                                       : lower;
+        words = console_is_listed(words, "1 on true")     ? "yes"
+                : console_is_listed(words, "0 off false") ? "no"
+                                                          : lower;
     if (parameter_parse(tell->world, row, row->unit == UNIT_CHOICE ? lower : words, value,
                         &error)) {
         memcpy(values, values_of(tell, true), kind->parameter_count * sizeof values[0]);
@@ -220,12 +220,12 @@ static bool value_take(struct tell *tell, unsigned place, const char *words, uin
         if (row->unit == UNIT_TEXT)
             string_give(tell->world, (ref)*value);
     }
-    return tell_fail(tell, NULL, "invalid value for parameter \"{0}\": \"{1}\"",
-                     "1231 (42000): Variable '{0}' can't be set to the value of '{1}'", row->name,
-                     words);
+    return console_fail(tell, NULL, "invalid value for parameter \"{0}\": \"{1}\"",
+                        "1231 (42000): Variable '{0}' can't be set to the value of '{1}'",
+                        row->name, words);
 }
 
-static uint64_t value_copy(const struct tell *tell, unsigned place, uint64_t value)
+static uint64_t value_copy(const struct console *tell, unsigned place, uint64_t value)
 {
     return row_of(tell, place)->unit == UNIT_TEXT
                ? string_take(tell->world, string_at(tell->world, (ref)value))
@@ -233,7 +233,7 @@ static uint64_t value_copy(const struct tell *tell, unsigned place, uint64_t val
 }
 
 /* The value belongs to the file or the process from now on. */
-static void value_put(struct tell *tell, unsigned place, uint64_t value, bool file)
+static void value_put(struct console *tell, unsigned place, uint64_t value, bool file)
 {
     const struct kind *kind = component_kind(tell->world, tell->id);
     bool is_text = row_of(tell, place)->unit == UNIT_TEXT;
@@ -249,31 +249,32 @@ static void value_put(struct tell *tell, unsigned place, uint64_t value, bool fi
         kind->changed(tell->world, tell->id, place);
 }
 
-static void changes_end(const struct tell *tell)
+static void changes_end(const struct console *tell)
 {
     const struct kind *kind = component_kind(tell->world, tell->id);
     if (kind->settled != NULL)
         kind->settled(tell->world, tell->id);
 }
 
-static void change_note(struct tell *tell, const char *name, unsigned place)
+static void change_note(struct console *tell, const char *name, unsigned place)
 {
     const char *own = setting_name(tell, place + 1);
     if (text_same_key(name, "innodb_rollback_on_timeout"))
-        tell_note(tell, "1238 (HY000)", "edit my.cnf and restart to set", name);
+        console_note(tell, "1238 (HY000)", "edit my.cnf and restart to set", name);
     else if (!tell->mariadb && text_same_key(name, "innodb_log_file_size"))
-        tell_note(tell, "1238 (HY000)", "use", own);
+        console_note(tell, "1238 (HY000)", "use", own);
     else if (tell->mariadb && own != NULL && !text_same_key(name, own))
-        tell_note(tell, "1193 (HY000)", "use", own);
+        console_note(tell, "1193 (HY000)", "use", own);
     else if (tell->mariadb && text_same_key(name, WRITER_THREADS))
-        tell_note(tell, "1193 (HY000)", "only MySQL has", name);
+        console_note(tell, "1193 (HY000)", "only MySQL has", name);
 }
 
-static bool change(struct tell *tell, bool resets, bool running, bool file)
+static bool change(struct console *tell, bool resets, bool running, bool file)
 {
-    char name[TELL_NAME_BYTES], words[TELL_TEXT_BYTES];
+    char name[CONSOLE_NAME_BYTES], words[CONSOLE_TEXT_BYTES];
     uint64_t value;
-    if (!tell_name(tell, name) || !(resets ? tell_ends(tell) : value_read(tell, words, &resets)))
+    if (!console_name(tell, name) ||
+        !(resets ? console_ends(tell) : value_read(tell, words, &resets)))
         return false;
     int found = parameter_need(tell, name);
     if (found < 0)
@@ -281,8 +282,8 @@ static bool change(struct tell *tell, bool resets, bool running, bool file)
     unsigned place = (unsigned)found;
     const struct parameter *row = row_of(tell, place);
     if (running && (!row->running || strcmp(row->name, "log_bin") == 0))
-        return tell_fail(tell, NULL, "", "1238 (HY000): Variable '{0}' is a read only variable",
-                         name, NULL);
+        return console_fail(tell, NULL, "", "1238 (HY000): Variable '{0}' is a read only variable",
+                            name, NULL);
     if (!value_take(tell, place, resets ? row->initial : words, &value))
         return false;
     if (running && file)
@@ -290,60 +291,60 @@ static bool change(struct tell *tell, bool resets, bool running, bool file)
     value_put(tell, place, value, !running);
     if (running)
         changes_end(tell);
-    tell_done(tell, "ALTER SYSTEM");
+    console_done(tell, "ALTER SYSTEM");
     if (running)
         change_note(tell, name, place);
     return true;
 }
 
-bool tell_alter_system(struct tell *tell)
+bool console_alter_system(struct console *tell)
 {
-    bool resets = tell_takes(tell, "RESET");
-    return (resets || tell_needs(tell, "SET")) && change(tell, resets, false, true);
+    bool resets = console_takes(tell, "RESET");
+    return (resets || console_needs(tell, "SET")) && change(tell, resets, false, true);
 }
 
 /* Of a session's own settings one matters before the session ends: how long an ALTER waits. */
-static bool session_set(struct tell *tell)
+static bool session_set(struct console *tell)
 {
-    char name[TELL_NAME_BYTES], words[TELL_TEXT_BYTES];
+    char name[CONSOLE_NAME_BYTES], words[CONSOLE_TEXT_BYTES];
     bool is_default;
     uint64_t value;
-    if (!tell_name(tell, name) || !value_read(tell, words, &is_default))
+    if (!console_name(tell, name) || !value_read(tell, words, &is_default))
         return false;
     int place = parameter_need(tell, name);
     if (place < 0)
         return false;
     if (!text_same_key(name, tell->mysql ? "lock_wait_timeout" : "lock_timeout"))
-        return tell_fail_lab(tell, ERROR_SQL_SESSION_SETTING, name);
+        return console_fail_lab(tell, ERROR_SQL_SESSION_SETTING, name);
     if (!value_take(tell, (unsigned)place,
                     is_default ? row_of(tell, (unsigned)place)->initial : words, &value))
         return false;
     tell->lock_timeout_ns = row_of(tell, (unsigned)place)->unit == UNIT_MS ? value * MS_NS : value;
-    return tell_done(tell, "SET");
+    return console_done(tell, "SET");
 }
 
-bool tell_set(struct tell *tell)
+bool console_set(struct console *tell)
 {
-    bool dotted = tell->mysql && tell_takes(tell, "@@");
-    bool global = tell->mysql && tell_is(tell, "GLOBAL");
-    bool both = tell_is_in(tell, IN_MYSQL) && tell_is(tell, "PERSIST");
-    bool file = tell_is_in(tell, IN_MYSQL) && tell_is(tell, "PERSIST_ONLY");
-    if (global || both || file || tell_is_one_of(tell, "SESSION LOCAL")) {
-        tell_next(tell);
-        if (dotted && !tell_needs(tell, "."))
+    bool dotted = tell->mysql && console_takes(tell, "@@");
+    bool global = tell->mysql && console_is(tell, "GLOBAL");
+    bool both = console_is_in(tell, IN_MYSQL) && console_is(tell, "PERSIST");
+    bool file = console_is_in(tell, IN_MYSQL) && console_is(tell, "PERSIST_ONLY");
+    if (global || both || file || console_is_one_of(tell, "SESSION LOCAL")) {
+        console_next(tell);
+        if (dotted && !console_needs(tell, "."))
             return false;
     }
     return global || both || file ? change(tell, false, !file, !global) : session_set(tell);
 }
 
-static void reload_note(struct tell *tell, const char *name, const char *words)
+static void reload_note(struct console *tell, const char *name, const char *words)
 {
     char line[160];
     TEXT_TEMPLATE(&TEXT_CLEARED(line), words, name);
     sql_note(tell->world, tell->id, line);
 }
 
-void tell_reload(struct tell *tell)
+void console_reload(struct console *tell)
 {
     sql_note(tell->world, tell->id, "received SIGHUP, reloading configuration files");
     for (unsigned place = 0; place < restart_first_row(component_kind(tell->world, tell->id));
@@ -354,7 +355,7 @@ void tell_reload(struct tell *tell)
                                             string_at(tell->world, (ref)running)) == 0
                                    : file == running)
             continue;
-        if (!row->running || tell_is_listed(row->name, at_start)) {
+        if (!row->running || console_is_listed(row->name, at_start)) {
             reload_note(tell, row->name,
                         "parameter \"{0}\" cannot be changed without restarting the server");
             continue;

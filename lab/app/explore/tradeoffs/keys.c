@@ -72,7 +72,7 @@ static void show_settings_and_notes(struct model *model)
     tradeoffs_make_report(&report, explore, model->language);
     tradeoffs_append_settings(&TEXT(settings), &report, explore->tradeoffs.cursor.option);
     tradeoffs_append_notes(&TEXT(notes), &report, explore->tradeoffs.cursor.option);
-    for_chat_settings(model, settings, notes);
+    share_text_settings(model, settings, notes);
 }
 
 static void watch_selected_cell(struct model *model)

@@ -181,7 +181,7 @@ static void change_at_once(struct oncall *oncall, const struct command *command)
 void change_begin(struct oncall *oncall, const struct command *command)
 {
     struct command inner;
-    struct reach reach;
+    struct reachability reach;
     uint64_t later_ns;
     if (!later_take(oncall, command, &inner, &later_ns))
         return;
@@ -201,7 +201,7 @@ void change_type(struct oncall *oncall, const struct command *command)
 {
     struct command inner;
     struct error error;
-    struct reach reach;
+    struct reachability reach;
     uint64_t later_ns;
     if (!later_take(oncall, command, &inner, &later_ns) || !is_allowed(oncall, &inner))
         return;

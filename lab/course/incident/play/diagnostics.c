@@ -219,7 +219,7 @@ static void show_answer(struct oncall *oncall, const struct command *command, st
     if (part->machine && part->machine != id)
         text_printf(text, "  on %s", component_at(world, part->machine)->name);
     text_add_char(text, '\n');
-    if (world_reach(world, id).end == REACH_REFUSED)
+    if (world_reach(world, id).end == REACHABILITY_REFUSED)
         text_add(text, CALL_TR(oncall, " The process is not running.\n",
                                " 프로세스가 실행 중이 아닙니다.\n"));
     size_t before = text->used;
@@ -270,18 +270,18 @@ static uint32_t reaches(const struct oncall *oncall, const struct command *comma
 }
 
 bool inquiry_unreached(const struct oncall *oncall, const struct command *command, enum act act,
-                       struct reach *reach)
+                       struct reachability *reach)
 {
     uint32_t id = reaches(oncall, command, act);
     if (!id)
         return false;
     *reach = world_reach(call_world(oncall), id);
-    return reach->end != REACH_ANSWERS;
+    return reach->end != REACHABILITY_ANSWERS;
 }
 
 void inquiry_begin(struct oncall *oncall, const struct command *command, enum act act)
 {
-    struct reach reach;
+    struct reachability reach;
     uint64_t takes_ns = act == ACT_TELL ? TELL_NS : act == ACT_PRINT ? PRINT_NS : SHOW_NS;
     if (act == ACT_PRINT && !may_print_all(oncall, command))
         return;
@@ -301,13 +301,14 @@ void inquiry_wait(struct oncall *oncall, uint64_t waits_ns)
 /* The client program says why nobody answers, or says nothing. */
 static bool is_unanswered(struct oncall *oncall, const struct hand *hand, struct text *text)
 {
-    struct reach reach;
+    struct reachability reach;
     if (!inquiry_unreached(oncall, &hand->command, hand->act, &reach))
         return false;
-    if (reach.end == REACH_SILENT)
+    if (reach.end == REACHABILITY_SILENT)
         text_add(text, CALL_TR(oncall, "(no response; interrupted with Ctrl-C)",
                                "(응답이 없어 Ctrl-C로 중단했습니다)"));
-    reach_add(text, call_world(oncall), reaches(oncall, &hand->command, hand->act), reach.end);
+    reachability_add(text, call_world(oncall), reaches(oncall, &hand->command, hand->act),
+                     reach.end);
     return true;
 }
 

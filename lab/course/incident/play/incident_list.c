@@ -13,7 +13,7 @@ struct incident *oncall_find(const char *name, enum language language, struct te
 {
     struct error error;
     bool there = file_type_of(name) != FILE_TYPE_MISSING;
-    char *path = there && strchr(name, '/') ? NULL : places_named(SHELF_ON_CALL, name);
+    char *path = there && strchr(name, '/') ? NULL : content_paths_named(SHELF_ON_CALL, name);
     text_clear(why);
     if (path || there) {
         struct incident *incident = incident_open(path ? path : name, language, why);
@@ -28,7 +28,7 @@ struct incident *oncall_find(const char *name, enum language language, struct te
 uint32_t oncall_offers(struct oncall_offer *offers, uint32_t most)
 {
     uint32_t count, read = 0;
-    struct content *places = places_list(SHELF_ON_CALL, &count);
+    struct content *places = content_paths_list(SHELF_ON_CALL, &count);
     for (uint32_t i = 0; i < count && read < most; i++) {
         char why[512];
         struct text text = TEXT(why);
@@ -45,6 +45,6 @@ uint32_t oncall_offers(struct oncall_offer *offers, uint32_t most)
                      incident->text[language].title);
         incident_close(incident);
     }
-    places_free(places, count);
+    content_paths_free(places, count);
     return read;
 }

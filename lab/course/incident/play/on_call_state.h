@@ -276,7 +276,7 @@ void inquiry_end(struct oncall *oncall);
 void typing_go_on(struct oncall *oncall); /* with what stands behind ; && || */
 /* Nobody answers there now: why, and how long it takes to be told. */
 bool inquiry_unreached(const struct oncall *oncall, const struct command *command, enum act act,
-                       struct reach *reach);
+                       struct reachability *reach);
 
 /* --- change.c: repairs, and what is ordered ----------------------------------------------------
  */

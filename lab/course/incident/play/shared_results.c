@@ -77,7 +77,7 @@ static void loss_add(struct text *to, const struct night *night, unsigned loss)
 
 void night_line_add(struct oncall *oncall, struct text *to)
 {
-    struct link_line line = {.kind = LINE_NIGHT, .seed = oncall_seed(oncall)};
+    struct result_line line = {.kind = LINE_NIGHT, .seed = oncall_seed(oncall)};
     struct night own;
     own_take(oncall, &own);
     memcpy(line.name, own.name, sizeof line.name);
@@ -88,7 +88,7 @@ void night_line_add(struct oncall *oncall, struct text *to)
         text_printf(&cell, "%s ", loss_name(oncall, loss));
         loss_add(&cell, &own, loss);
     }
-    link_line_add(to, &line, oncall->options.language);
+    result_line_add(to, &line, oncall->options.language);
 }
 
 /* "failed 9,044", in either language. */
@@ -107,9 +107,9 @@ static bool loss_read(const char *cell, int64_t *number)
 
 bool night_read(struct oncall *oncall, const char *words, struct night *night, struct text *why)
 {
-    struct link_line line;
+    struct result_line line;
     char subject[LINE_NAME_BYTES];
-    if (!link_line_next(&words, &line)) {
+    if (!result_line_next(&words, &line)) {
         text_add(why, CALL_TR(oncall, "not an incident result", "온콜 결과가 아닙니다"));
         return false;
     }
@@ -118,8 +118,8 @@ bool night_read(struct oncall *oncall, const char *words, struct night *night, s
     memcpy(night->name, line.name, sizeof night->name);
     memcpy(night->did, line.cells[0], sizeof night->did);
     snprintf(subject, sizeof subject, "%.47s", subject_of(oncall));
-    return link_line_fits(&line, LINE_NIGHT, subject, oncall_seed(oncall), oncall->options.language,
-                          why);
+    return result_line_fits(&line, LINE_NIGHT, subject, oncall_seed(oncall),
+                            oncall->options.language, why);
 }
 
 bool nights_take(struct oncall *oncall, const struct night *night)

@@ -59,9 +59,9 @@ void fix_copy_markdown(struct model *model)
     for (uint32_t i = 0; i < table->trial_count; i++)
         if (trial_has_result(&table->trials[i]))
             append_fix_trial(&rows, model, &table->trials[i]);
-    bool is_url = for_chat_append_link(&TEXT(link.text), flow_of(model)->lesson->id);
+    bool is_url = share_text_append_link(&TEXT(link.text), flow_of(model)->lesson->id);
     text_add(&text, "\n");
     markdown_escape(&text, link.text, is_url ? MARKDOWN_URL : MARKDOWN_CODE_SPAN);
     text_add(&text, "\n");
-    for_chat_markdown(model, words);
+    share_text_markdown(model, words);
 }

@@ -7,15 +7,15 @@
 #include "lab/app/clock/task.h"
 #include "lab/output/report/spof.h"
 
-struct aside {
+struct background_run {
     struct session *session;
     uint64_t end_ns;
     bool searches;
     struct session_search *search; /* after its end */
-    aside_then *then;
+    background_run_then *then;
 };
 
-bool aside_has_ended(const struct session *session)
+bool background_run_has_ended(const struct session *session)
 {
     return session && session_state(session) != SESSION_FAILED &&
            session_state(session) != SESSION_OVER;
@@ -23,22 +23,22 @@ bool aside_has_ended(const struct session *session)
 
 static bool step(struct model *model, void *state)
 {
-    struct aside *aside = state;
+    struct background_run *aside = state;
     (void)model;
     if (aside->search)
         return session_search_step(aside->search, TASK_EVENTS, &(struct error){0}) == SPOF_MORE;
     if (!session_approach(aside->session, aside->end_ns, TASK_EVENTS))
         return true;
-    if (aside_has_ended(aside->session))
+    if (background_run_has_ended(aside->session))
         session_finish(aside->session, aside->end_ns);
-    if (aside->searches && aside_has_ended(aside->session))
+    if (aside->searches && background_run_has_ended(aside->session))
         aside->search = session_search_open(aside->session, 0);
     return aside->search != NULL;
 }
 
 static void end(struct model *model, void *state, enum task_outcome how)
 {
-    struct aside *aside = state;
+    struct background_run *aside = state;
     if (aside->search)
         session_search_close(aside->search);
     if (how != TASK_DROPPED)
@@ -47,21 +47,24 @@ static void end(struct model *model, void *state, enum task_outcome how)
     free(aside);
 }
 
-void aside_run(struct model *model, struct session *session, const char *metric, aside_then *then)
+void background_run_run(struct model *model, struct session *session, const char *metric,
+                        background_run_then *then)
 {
     static const struct long_task task = {.step = step, .end = end, .keeps_keys = true};
-    struct aside *aside = model->slices && aside_has_ended(session) ? malloc(sizeof *aside) : NULL;
+    struct background_run *aside =
+        model->slices && background_run_has_ended(session) ? malloc(sizeof *aside) : NULL;
     if (!aside) {
-        if (aside_has_ended(session))
+        if (background_run_has_ended(session))
             session_finish(session, TIME_NEVER);
         then(model, session);
         session_close(session);
         return;
     }
-    *aside = (struct aside){.session = session,
-                            .end_ns = session_usual_end(session),
-                            .searches = metric && metric_name_of(metric).scope == OWNER_SEARCH,
-                            .then = then};
+    *aside =
+        (struct background_run){.session = session,
+                                .end_ns = session_usual_end(session),
+                                .searches = metric && metric_name_of(metric).scope == OWNER_SEARCH,
+                                .then = then};
     model_tell(model, "%s", tr(model->language, "Running...", "실행 중..."));
     task_begin(model, &task, aside);
 }

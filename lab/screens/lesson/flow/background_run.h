@@ -5,11 +5,12 @@
 #include "lab/app/model/model.h"
 
 /* Gets the session in the state in which it ended; NULL: there was none, or Esc stopped it. */
-typedef void aside_then(struct model *model, struct session *session);
+typedef void background_run_then(struct model *model, struct session *session);
 
 /* Takes a session that is built, and closes it after `then`.  `metric`: that will be read; spof.*
  * is searched for, too.  Both may be NULL. */
-void aside_run(struct model *model, struct session *session, const char *metric, aside_then *then);
-bool aside_has_ended(const struct session *session); /* and no line failed */
+void background_run_run(struct model *model, struct session *session, const char *metric,
+                        background_run_then *then);
+bool background_run_has_ended(const struct session *session); /* and no line failed */
 
 #endif

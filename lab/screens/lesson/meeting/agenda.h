@@ -23,7 +23,7 @@ uint32_t agenda_proposal(const struct model *model, const struct chapter *chapte
 /* Replaces the planned lessons with the proposal for this index into book.chapters. */
 void agenda_plan_chapter(struct model *model, uint32_t chapter);
 bool agenda_has_summary(const struct model *model); /* Of the last meeting. */
-void act_picker_draw(const struct model *model, struct canvas *canvas);
+void scenario_picker_draw(const struct model *model, struct canvas *canvas);
 void chapter_picker_draw(const struct model *model, struct canvas *canvas);
 void agenda_draw(const struct model *model, struct canvas *canvas);
 

@@ -248,7 +248,7 @@ void agenda_draw(const struct model *model, struct canvas *canvas)
                     played);
     home_header(model, canvas, TAB_STUDY_GROUP);
     if (model->asking == &act_picker) {
-        act_picker_draw(model, canvas);
+        scenario_picker_draw(model, canvas);
         return;
     }
     if (model->asking == &chapter_picker) {

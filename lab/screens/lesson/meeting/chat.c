@@ -38,7 +38,7 @@ static void set_name(struct model *model, const char *name, char to[SAVED_NAME_B
 {
     meeting_fit_name(name, to);
     if (strcmp(to, name) != 0)
-        chat_step_remember(model, name, to);
+        paste_preview_remember(model, name, to);
 }
 
 /* A person who had only a letter takes the name from the chat. */
@@ -127,7 +127,7 @@ static enum chat_match find_guess(const struct model *model, struct chat_said *s
     bool revises = rounds_in_second(model) && said->person >= 0;
     const char *rest = said->text;
     char text[FIELD_BYTES + CHAT_TEXT_BYTES + 2];
-    if (link_line_next(&rest, &(struct link_line){0})) /* It was refused, and then picked. */
+    if (result_line_next(&rest, &(struct result_line){0})) /* It was refused, and then picked. */
         return CHAT_NO_MATCH;
     if (rounds_in_second(model) && chat_keeps_guess(said->text)) {
         if (revises)
@@ -187,7 +187,7 @@ static bool read_takeaway(const struct model *model, struct chat_said *said)
     int64_t number;
     const char *rest = said->text;
     bool is_old_guess = (lesson_guess_number(said->text, &number) && !strchr(said->text, ' ')) ||
-                        link_line_next(&rest, &(struct link_line){0}) ||
+                        result_line_next(&rest, &(struct result_line){0}) ||
                         chat_keeps_guess(said->text);
     if (!said->picked && (is_old_guess || strlen(said->text) < 2))
         return skip(said, tr(model->language, "not a sentence", "문장이 아님"));

@@ -86,7 +86,7 @@ static void show_line(struct model *model)
 static void make_line(struct model *model)
 {
     struct guest *guest = guest_of(model);
-    struct link_line line = {.kind = LINE_GUESS, .seed = model->look.seed};
+    struct result_line line = {.kind = LINE_GUESS, .seed = model->look.seed};
     int64_t number;
     if (!rounds_read(model, 0, &number)) {
         model_tell(
@@ -111,7 +111,7 @@ static void make_line(struct model *model)
         text_printf(&text, "(%s) ", line.cells[2]);
     flow_value_add(&text, model, flow_of(model)->question, number);
     text_add(&text, " · ");
-    link_line_add(&text, &line, model->language);
+    result_line_add(&text, &line, model->language);
     guest_answer_store(model, ANSWER_SUBMITTED, guest->round, rounds_field(model)->text);
     guest_answer_store(model, ANSWER_TYPED, guest->round, "");
     model->message[0] = 0;
@@ -195,7 +195,7 @@ static void copy_line(struct model *model)
 {
     guest_of(model)->copied = true;
     host_copy(guest_of(model)->line);
-    model_tell(model, "%s", for_chat_copied(model));
+    model_tell(model, "%s", share_text_copied(model));
 }
 
 static void guess_first(struct model *model)
@@ -244,7 +244,7 @@ static void go_back(struct model *model)
 
 static void accept_name(struct model *model)
 {
-    if (for_chat_name_take(model, guest_of(model)->name))
+    if (share_text_name_take(model, guest_of(model)->name))
         open_lesson(model, 0);
 }
 
@@ -397,7 +397,7 @@ static const struct action line_keys[] = {
     {0}};
 static const struct action keys[] = {{.also = line_keys, .here = flow_active}, {0}};
 
-const struct screen guest_screen = {.name = FOR_CHAT_SCREEN,
+const struct screen guest_screen = {.name = SHARE_TEXT_SCREEN,
                                     .bytes = sizeof(struct guest),
                                     .shows = SHOWS_PHONE,
                                     .back = TO_HOME,
@@ -439,7 +439,7 @@ bool invited_open(struct model *model, const char *lessons)
     model_home(model);
     *guest_of(model) = guest;
     model_show_first(model, &guest_screen);
-    for_chat_name_offer(model);
+    share_text_name_offer(model);
     model->asking = &name_field;
     return true;
 }
@@ -466,7 +466,7 @@ void invited_switch_round(struct model *model, uint32_t round)
 void invited_resume(struct model *model, uint32_t part, uint32_t question, uint32_t round)
 {
     if (part - 1 >= guest_of(model)->count || !model->field.used ||
-        !for_chat_name_take(model, guest_of(model)->name))
+        !share_text_name_take(model, guest_of(model)->name))
         return;
     open_lesson(model, part - 1);
     if (flow_of(model)->group != &group)

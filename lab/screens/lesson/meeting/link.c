@@ -24,13 +24,13 @@ void meeting_share_link(struct model *model)
             tr(model->language, "The agenda has no question to share.", "공유할 질문이 없습니다."));
         return;
     }
-    for_chat_link(model,
-                  tr(model->language,
-                     "Everyone who opens this link answers the same questions and gets a message "
-                     "to post in the chat. Paste them all into the Guess step.",
-                     "링크를 열고 같은 질문에 예측을 입력하면 채팅용 메시지가 나옵니다. 각자의 "
-                     "메시지를 예측 단계에 붙여 넣으세요."),
-                  address);
+    share_text_link(model,
+                    tr(model->language,
+                       "Everyone who opens this link answers the same questions and gets a message "
+                       "to post in the chat. Paste them all into the Guess step.",
+                       "링크를 열고 같은 질문에 예측을 입력하면 채팅용 메시지가 나옵니다. 각자의 "
+                       "메시지를 예측 단계에 붙여 넣으세요."),
+                    address);
 }
 
 /* A guest may use the other language, and so its unit: "4만 건". */
@@ -57,11 +57,11 @@ bool guest_line_unwrap(const struct model *model, struct chat_line *line, struct
 {
     const char *at = line->text, *asked = flow_question(model)->name;
     bool second = rounds_in_second(model);
-    struct link_line read;
-    if (!link_line_next(&at, &read))
+    struct result_line read;
+    if (!result_line_next(&at, &read))
         return true;
-    if (!link_line_fits(&read, LINE_GUESS, flow_of(model)->lesson->id, model->look.seed,
-                        model->language, why))
+    if (!result_line_fits(&read, LINE_GUESS, flow_of(model)->lesson->id, model->look.seed,
+                          model->language, why))
         return false;
     if (strcmp(read.cells[0], asked) != 0) {
         text_printf(why,

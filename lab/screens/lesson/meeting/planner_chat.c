@@ -45,7 +45,7 @@ static void prepare_questions(const struct model *model, struct chat *chat)
 /* One short line among others proves nothing, because a name such as Ha is a topic too. */
 static bool has_pasted_questions(const struct model *model)
 {
-    const struct chat *chat = &chat_step_of(model)->chat;
+    const struct chat *chat = &paste_preview_of(model)->chat;
     uint32_t matches = 0, questions = 0;
     for (uint32_t i = 0; i < chat->count && !meeting_is_unfinished(model); i++) {
         const char *text = chat->lines[i].text;

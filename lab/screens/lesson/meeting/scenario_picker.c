@@ -81,7 +81,7 @@ static int draw_act(const struct model *model, struct canvas *canvas, int row, u
     return rows;
 }
 
-void act_picker_draw(const struct model *model, struct canvas *canvas)
+void scenario_picker_draw(const struct model *model, struct canvas *canvas)
 {
     const struct lesson_text *text = picker_text(model);
     struct rect area = home_body(canvas);

@@ -202,7 +202,7 @@ static void copy(struct model *model)
     append_takeaways(&text, model, recap_closing_prompt(model->language), meeting->takeaways);
     ui_unstyled(plain, sizeof plain, styled);
     host_copy(plain);
-    model_tell(model, "%s", for_chat_copied(model));
+    model_tell(model, "%s", share_text_copied(model));
 }
 
 /* --- Replay: Watch and Why again with the group's guesses. Nothing is stored. ----------------- */

@@ -15,8 +15,8 @@ struct why_page {
     struct lesson_callout lines[LESSON_CALLOUTS];
     struct picture_callout callouts[LESSON_CALLOUTS];
     int callout_count;
-    unsigned cases;                    /* The sides that the callouts name, or WHY_ALL_CASES. */
-    const struct collision *collision; /* It replaces the picture, or is NULL. */
+    unsigned cases;                      /* The sides that the callouts name, or WHY_ALL_CASES. */
+    const struct race_replay *collision; /* It replaces the picture, or is NULL. */
     const char *cause, *sentence, *concept;
     const struct annotation *chart;
     struct rect picture; /* The room that the picture may use. */

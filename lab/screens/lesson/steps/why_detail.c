@@ -20,7 +20,7 @@ static void place_collision(struct pager *pager)
     struct collision_view *view = &ended_of(model)->collisions;
     if (view->count == 0)
         return;
-    const struct collision *collision = collision_view_read(view, model, stage->label);
+    const struct race_replay *collision = collision_view_read(view, model, stage->label);
     const char *variant = session_variant(model->session, view->pairs[view->index].variant)->name;
     pager_text(pager,
                session_variants(model->session) > 1

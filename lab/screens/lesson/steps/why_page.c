@@ -91,14 +91,14 @@ static const struct annotation *limited_chart(const struct why_page *page)
 }
 
 /* Callouts that name components point at the picture, even if two requests have collided. */
-static const struct collision *page_collision(const struct why_page *page)
+static const struct race_replay *page_collision(const struct why_page *page)
 {
     const struct model *model = page->stage->model;
     struct collision_view *view = &ended_of(model)->explained;
     if (view->count == 0 ||
-        (page->callout_count && !collision_is_part_name(page->callouts[0].part)))
+        (page->callout_count && !race_replay_is_part_name(page->callouts[0].part)))
         return NULL;
-    const struct collision *collision = collision_view_read(view, model, page->stage->label);
+    const struct race_replay *collision = collision_view_read(view, model, page->stage->label);
     return collision->row_count ? collision : NULL;
 }
 

@@ -167,7 +167,8 @@ static void run_next(struct model *model)
         &run, &own, values->original_known ? values->pending : values->original.line, &error);
     free((char *)run.script);
     if (session)
-        aside_run(model, session, own.question ? own.question->answer : own.metric, run_ended);
+        background_run_run(model, session, own.question ? own.question->answer : own.metric,
+                           run_ended);
     else
         show_error(model, &error);
 }

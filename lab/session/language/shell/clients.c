@@ -72,14 +72,14 @@ static uint32_t part_only(struct job *job, const char *kinds, const char *exampl
     return 0;
 }
 
-struct reach job_reach(const struct job *job, uint32_t id)
+struct reachability job_reach(const struct job *job, uint32_t id)
 {
-    const struct reach reach = world_reach(job->world, id);
+    const struct reachability reach = world_reach(job->world, id);
     uint32_t machine = component_at(job->world, id)->machine;
-    if (job->machine && reach.end != REACH_NO_ROUTE &&
+    if (job->machine && reach.end != REACHABILITY_NO_ROUTE &&
         (way_is_cut(job->world, job->machine, machine) ||
          way_is_cut(job->world, machine, job->machine)))
-        return (struct reach){REACH_TIMED_OUT, TIMED_OUT_NS};
+        return (struct reachability){REACHABILITY_TIMED_OUT, TIMED_OUT_NS};
     return reach;
 }
 
@@ -118,13 +118,16 @@ static uint32_t client_connect(struct job *job, const struct client *client, con
         job_says(job, client->unknown, address, host);
         return 0;
     }
-    struct reach reach = named ? job_reach(job, id ? id : machine) : (struct reach){0};
-    if (id && (reach.end == REACH_ANSWERS || reach.end == REACH_SILENT))
+    struct reachability reach =
+        named ? job_reach(job, id ? id : machine) : (struct reachability){0};
+    if (id && (reach.end == REACHABILITY_ANSWERS || reach.end == REACHABILITY_SILENT))
         return id;
     static const char *const reasons[][2] = {{"Connection refused", "111"},
                                              {"No route to host", "113"},
                                              {"Connection timed out", "110"}};
-    unsigned reason = reach.end == REACH_NO_ROUTE ? 1 : reach.end == REACH_TIMED_OUT ? 2 : 0;
+    unsigned reason = reach.end == REACHABILITY_NO_ROUTE    ? 1
+                      : reach.end == REACHABILITY_TIMED_OUT ? 2
+                                                            : 0;
     job_says(job, client->failed, address, reasons[reason][client == &mysql]);
     job->shell->waits_ns = reach.waits_ns;
     return 0;

@@ -95,7 +95,7 @@ bool chain_keep(struct job *job, const char *rest, bool remote);
 /* --- clients.c: programs that talk to a part -------------------------------------------------- */
 
 /* From the job's machine, or from the desk. */
-struct reach job_reach(const struct job *job, uint32_t id);
+struct reachability job_reach(const struct job *job, uint32_t id);
 void run_redis_cli(struct job *job);
 void run_sql(struct job *job);
 void run_admin(struct job *job); /* rabbitmqctl, kafka-topics, jstack */

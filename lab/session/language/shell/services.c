@@ -78,7 +78,7 @@ static void change(struct job *job, const char *verb, uint32_t id)
     bool is_so = strcmp(verb, "start") == 0    ? part->up
                  : strcmp(verb, "resume") == 0 ? part->up && !part->paused
                                                : strcmp(verb, "stop") == 0 && !part->up;
-    if (is_so && world_reach(job->world, part->machine).end == REACH_ANSWERS) {
+    if (is_so && world_reach(job->world, part->machine).end == REACHABILITY_ANSWERS) {
         job_says(job, "", NULL, NULL); /* there is nothing to do, and that is no error */
         return;
     }

@@ -48,7 +48,7 @@ void run_tool(struct job *job)
 
 static bool answers(const struct job *job, uint32_t machine)
 {
-    return world_reach(job->world, machine).end == REACH_ANSWERS;
+    return world_reach(job->world, machine).end == REACHABILITY_ANSWERS;
 }
 
 /* The desk has no place in the network.  Its packets leave from the monitor's machine, as from a
@@ -70,13 +70,13 @@ void run_probe(struct job *job)
 /* False: ssh has said why not. */
 static bool job_reaches(struct job *job, uint32_t machine)
 {
-    const struct reach reach = job_reach(job, machine);
+    const struct reachability reach = job_reach(job, machine);
     struct text text = TEXT(job->shell->said);
     job->machine = machine;
-    if (reach.end == REACH_ANSWERS)
+    if (reach.end == REACHABILITY_ANSWERS)
         return true;
     text_clear(&text);
-    reach_add(&text, job->world, machine, reach.end);
+    reachability_add(&text, job->world, machine, reach.end);
     job->shell->end = SHELL_SAYS;
     job->shell->failed = true;
     job->shell->waits_ns = reach.waits_ns;

@@ -21,7 +21,7 @@ static void run_until(uint64_t ms)
 {
     for (uint64_t at = (run.world->now_ns / MS_NS) + 500; at <= ms; at += 500) {
         sampled_until(&run, at);
-        tracks_sample(&model.look.tracks, run.world);
+        metric_history_sample(&model.look.tracks, run.world);
     }
     look_take(&model.look, run.world, NULL, NULL);
     stage = (struct stage){.model = &model, .looks = {&model.look}, .sides = 1};

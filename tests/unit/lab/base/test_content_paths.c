@@ -66,13 +66,13 @@ static void the_users_own_stand_behind_the_programs(void **state)
 {
     (void)state;
     uint32_t count, before, worlds;
-    struct content *list = places_list(SHELF_LESSONS, &before);
+    struct content *list = content_paths_list(SHELF_LESSONS, &before);
     assert_true(before >= 14);
     assert_false(list[before - 1].own);
-    places_free(list, before);
+    content_paths_free(list, before);
     where("OUTAGE_LESSONS", "a/lessons");
     where("XDG_DATA_HOME", "data");
-    list = places_list(SHELF_LESSONS, &count);
+    list = content_paths_list(SHELF_LESSONS, &count);
     /* A copy of lesson 2 is lesson 2, and a folder without a world is no lesson. */
     assert_int_equal(count, before + 2);
     const struct content *plug = find(list, count, "01-plug"), *mine = find(list, count, "01-mine");
@@ -81,15 +81,15 @@ static void the_users_own_stand_behind_the_programs(void **state)
     assert_int_equal(plug->number, 1); /* The user's lesson wins over the built-in one. */
     assert_int_equal(list[0].number, before + 1);
     assert_int_equal(mine->number, before + 2);
-    char *first = places_named(SHELF_LESSONS, "1");
+    char *first = content_paths_named(SHELF_LESSONS, "1");
     assert_string_equal(first, plug->path);
     free(first);
-    places_free(list, count);
+    content_paths_free(list, count);
     where("OUTAGE_WORLDS", "a/worlds");
-    list = places_list(SHELF_WORLDS, &worlds);
+    list = content_paths_list(SHELF_WORLDS, &worlds);
     assert_non_null(find(list, worlds, "two-redis.lab"));
     assert_null(find(list, worlds, "one-redis.lab"));
-    places_free(list, worlds);
+    content_paths_free(list, worlds);
     unsetenv("OUTAGE_LESSONS");
     unsetenv("OUTAGE_WORLDS");
 }
@@ -110,7 +110,7 @@ static void an_id_tells_two_of_one_name_apart(void **state)
         assert_string_equal(id, rows[i][1]);
     }
     text_clear(&text);
-    assert_true(places_home(SHELF_LESSONS, path));
+    assert_true(content_paths_home(SHELF_LESSONS, path));
     strcat(path, "/01-plug");
     place_id(path, &text);
     assert_string_equal(id, "01-plug");
@@ -147,8 +147,8 @@ static void the_order_file_names_topics_and_skips_what_is_missing(void **state)
                  "");
     where("XDG_DATA_HOME", "nothing");
     where("OUTAGE_DATA", "data");
-    struct content *list = places_list(SHELF_LESSONS, &count);
-    places_order(SHELF_LESSONS, list, count, &topics);
+    struct content *list = content_paths_list(SHELF_LESSONS, &count);
+    content_paths_order(SHELF_LESSONS, list, count, &topics);
     unsetenv("OUTAGE_DATA");
     static const uint32_t numbers[] = {3, 2, 1, 4}, topic_of[] = {1, 1, 2, 0};
     for (int i = 0; i < 4; i++) {
@@ -159,7 +159,7 @@ static void the_order_file_names_topics_and_skips_what_is_missing(void **state)
     assert_string_equal(topics.names[0][LANGUAGE_EN], "One");
     assert_string_equal(topics.names[0][LANGUAGE_KO], "하나");
     assert_string_equal(topics.names[1][LANGUAGE_KO], "Two");
-    places_free(list, count);
+    content_paths_free(list, count);
 }
 
 static void a_name_is_enough(void **state)
@@ -217,13 +217,13 @@ static void no_name_hides_another_silently(void **state)
     (void)state;
     for (unsigned shelf = 0; shelf < SHELVES; shelf++) {
         uint32_t count;
-        struct content *list = places_list((enum shelf)shelf, &count);
+        struct content *list = content_paths_list((enum shelf)shelf, &count);
         for (uint32_t i = 0; i < count; i++) {
             place_word(list[i].path, &TEXT(word));
-            if (places_collision(word, LANGUAGE_EN, &TEXT(note)))
+            if (content_paths_collision(word, LANGUAGE_EN, &TEXT(note)))
                 fail_msg("%s", note);
         }
-        places_free(list, count);
+        content_paths_free(list, count);
     }
     assert_shell(0, "cd $s && $o run worlds/retry-storm.lab --until 1s --quiet", "");
     assert_shell(0, "$o run retry-storm.lab --until 1s --quiet && $o list", "overload");

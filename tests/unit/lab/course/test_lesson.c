@@ -240,7 +240,7 @@ static void test_errors_have_a_place(void **state)
 static void test_lessons_that_are_there(void **state)
 {
     uint32_t count;
-    struct content *list = places_list(SHELF_LESSONS, &count);
+    struct content *list = content_paths_list(SHELF_LESSONS, &count);
     (void)state;
     assert_true(count > 0);
     for (uint32_t i = 0; i < count; i++) {
@@ -254,7 +254,7 @@ static void test_lessons_that_are_there(void **state)
         assert_true(lesson->number > 0);
         lesson_close(lesson);
     }
-    places_free(list, count);
+    content_paths_free(list, count);
 }
 
 int main(void)

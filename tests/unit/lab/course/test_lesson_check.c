@@ -351,7 +351,7 @@ static void test_sources_are_measured(void **state)
         tables[t] = reading_file(paths.gl_pathv[t], NULL, &(struct error){0});
     globfree(&paths);
     uint32_t count;
-    struct content *list = places_in(OUTAGE_SOURCE_DIR "/lessons", SHELF_LESSONS, &count);
+    struct content *list = content_paths_in(OUTAGE_SOURCE_DIR "/lessons", SHELF_LESSONS, &count);
     assert_true(count >= 3);
     for (uint32_t i = 0; i < count; i++) {
         char why[300], words[COMMAND_BYTES], *rest = words, *id;
@@ -375,7 +375,7 @@ static void test_sources_are_measured(void **state)
         }
         lesson_close(lesson);
     }
-    places_free(list, count);
+    content_paths_free(list, count);
     for (size_t t = 0; t < table_count; t++)
         free(tables[t]);
     free(tables);

@@ -312,7 +312,7 @@ static void tab_completes_the_command(void **state)
 static void guesses_come_from_the_chat(void **state)
 {
     struct lab *lab = open_world(LANGUAGE_EN, shop);
-    const struct bets *bets = &walk_of(&lab->model)->draft;
+    const struct limit_guesses *bets = &walk_of(&lab->model)->draft;
     (void)state;
     type(lab, "m");
     for (size_t form = 0; form < FORMS; form++) {

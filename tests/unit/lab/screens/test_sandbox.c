@@ -204,10 +204,10 @@ static void a_copied_link_replays_the_run(void **state)
     type(lab, "x");
     command(lab, "run 1s");
     type(lab, "y");
-    const char *run = strstr(linked_in_answer(&lab->model), "#run=") + strlen("#run=");
-    assert_true(
-        linked_open(&other->model, &(struct address){.run = run, .run_bytes = strcspn(run, "&")}));
-    linked_follow(&other->model);
+    const char *run = strstr(linked_run_in_answer(&lab->model), "#run=") + strlen("#run=");
+    assert_true(linked_run_open(&other->model,
+                                &(struct address){.run = run, .run_bytes = strcspn(run, "&")}));
+    linked_run_follow(&other->model);
     assert_int_equal(session_digest(other->model.session), session_digest(lab->model.session));
     close_lab(lab);
     close_lab(other);

@@ -234,7 +234,7 @@ static void every_topic_points_at_lessons_and_pages_that_exist(void **state)
         char list[200], page[200], *rest;
         snprintf(list, sizeof list, "%s", targets[i / 2][i % 2]);
         for (char *name = strtok_r(list, " ", &rest); name; name = strtok_r(NULL, " ", &rest)) {
-            char *path = i % 2 ? NULL : places_named(SHELF_LESSONS, name);
+            char *path = i % 2 ? NULL : content_paths_named(SHELF_LESSONS, name);
             if (i % 2 ? !manual_find(name) && !help_page_add(&TEXT(page), name, LANGUAGE_EN)
                       : !path)
                 fail_msg("there is no `%s`", name);

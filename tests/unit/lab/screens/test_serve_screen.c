@@ -13,7 +13,7 @@ static void run(struct lab *lab, const char *line)
     pass_all(lab);
 }
 
-static void enter(struct lab *lab, struct guest_input input)
+static void enter(struct lab *lab, struct external_app_input input)
 {
     assert_true(session_input(lab->model.session, &input));
 }
@@ -30,11 +30,11 @@ static void says(struct lab *lab, const char *first, ...)
         wire += (uint32_t)strlen(word) + 9;
     }
     va_end(list);
-    enter(lab, (struct guest_input){.kind = GUEST_SAYS,
-                                    .number = 1,
-                                    .words = packed,
-                                    .bytes = (uint32_t)(to - packed),
-                                    .wire_bytes = wire});
+    enter(lab, (struct external_app_input){.kind = EXTERNAL_APP_SAYS,
+                                           .number = 1,
+                                           .words = packed,
+                                           .bytes = (uint32_t)(to - packed),
+                                           .wire_bytes = wire});
     run(lab, "run 10ms");
 }
 
@@ -45,14 +45,15 @@ static struct lab *open_served(enum language language)
     model_show(&lab->model, PLACE_WORLD);
     run(lab, "run 1s");
     uint32_t store = component_find(model_world(&lab->model), "cache");
-    enter(lab, (struct guest_input){.kind = GUEST_SERVES, .to = store, .port = 16379});
+    enter(lab,
+          (struct external_app_input){.kind = EXTERNAL_APP_SERVES, .to = store, .port = 16379});
     lab->model.ports_open = true;
     select_part(lab, "app");
     press(lab, KEY_CODE_ENTER);
     assert_int_equal(lab->model.screen, PLACE_SERVED);
     assert_shows(lab, "redis-cli -p 16379");
     lab->model.ports_open = false;
-    enter(lab, (struct guest_input){.kind = GUEST_OPENS, .number = 1, .to = store});
+    enter(lab, (struct external_app_input){.kind = EXTERNAL_APP_OPENS, .number = 1, .to = store});
     return lab;
 }
 
@@ -186,7 +187,7 @@ static void cut_and_back(struct lab *lab)
     run(lab, "power-on redis-1");
     run(lab, "run 1s");
     uint32_t store = component_find(model_world(&lab->model), "cache");
-    enter(lab, (struct guest_input){.kind = GUEST_OPENS, .number = 1, .to = store});
+    enter(lab, (struct external_app_input){.kind = EXTERNAL_APP_OPENS, .number = 1, .to = store});
 }
 
 static void each_fault_has_its_own_losses(void **state)
@@ -223,7 +224,7 @@ static void a_fault_before_the_first_write_has_no_result(void **state)
     run(lab, "power-on redis-1");
     run(lab, "run 1s");
     uint32_t store = component_find(model_world(&lab->model), "cache");
-    enter(lab, (struct guest_input){.kind = GUEST_OPENS, .number = 1, .to = store});
+    enter(lab, (struct external_app_input){.kind = EXTERNAL_APP_OPENS, .number = 1, .to = store});
     says(lab, "MSET", "a", "1", "b", "2", NULL);
     assert_shows(lab, "2 keys");
     assert_hides(lab, "keys intact");

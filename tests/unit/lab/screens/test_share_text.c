@@ -24,31 +24,31 @@ static struct lab *open_link(const char *link)
 
 static void a_line_is_found_in_any_chat_and_held_against_the_run(void **state)
 {
-    struct link_line line = {.name = "민|수", .subject = "01-plug", .cells = {"4만"}, .seed = 7};
+    struct result_line line = {.name = "민|수", .subject = "01-plug", .cells = {"4만"}, .seed = 7};
     char own[200] = "", chat[300], why[400] = "";
     (void)state;
-    link_line_add(&TEXT(own), &line, LANGUAGE_KO);
+    result_line_add(&TEXT(own), &line, LANGUAGE_KO);
     snprintf(chat, sizeof chat, "[민수] [오후 3:25] %s ㅋㅋ\n", own);
     strstr(chat, " seed")[0] = '\n';
     const char *at = chat;
-    assert_non_null(link_line_next(&at, &line));
+    assert_non_null(result_line_next(&at, &line));
     assert_string_equal(line.name, "민 수");
     assert_string_equal(line.cells[0], "4만");
-    assert_true(link_line_fits(&line, LINE_GUESS, "01-plug", 7, LANGUAGE_EN, &TEXT(why)));
-    assert_false(link_line_fits(&line, LINE_GUESS, "01-plug", 8, LANGUAGE_EN, &TEXT(why)));
+    assert_true(result_line_fits(&line, LINE_GUESS, "01-plug", 7, LANGUAGE_EN, &TEXT(why)));
+    assert_false(result_line_fits(&line, LINE_GUESS, "01-plug", 8, LANGUAGE_EN, &TEXT(why)));
     assert_non_null(strstr(why, "seed 7 instead of 8"));
-    assert_false(link_line_fits(&line, LINE_GUESS, "03-log", 7, LANGUAGE_EN, &TEXT(why)));
+    assert_false(result_line_fits(&line, LINE_GUESS, "03-log", 7, LANGUAGE_EN, &TEXT(why)));
     assert_non_null(strstr(why, "for 01-plug, not for 03-log"));
     strcpy(line.version, "0.0.1");
-    assert_false(link_line_fits(&line, LINE_GUESS, "01-plug", 7, LANGUAGE_EN, &TEXT(why)));
+    assert_false(result_line_fits(&line, LINE_GUESS, "01-plug", 7, LANGUAGE_EN, &TEXT(why)));
     assert_non_null(strstr(why, "version 0.0.1"));
     strstr(chat, "4만")[0] = '5';
     at = chat;
-    assert_true(link_line_next(&at, &line) && !line.whole);
+    assert_true(result_line_next(&at, &line) && !line.whole);
     for (size_t bytes = strlen(own); bytes--;) {
         own[bytes] = 0;
         at = own;
-        assert_false(link_line_next(&at, &line) && line.whole);
+        assert_false(result_line_next(&at, &line) && line.whole);
     }
 }
 
@@ -107,13 +107,13 @@ static void a_guest_answers_the_question_of_the_meeting(void **state)
 static void a_line_for_a_replaced_question_is_skipped(void **state)
 {
     struct lab *lab = begin_meeting(NULL, "01-plug");
-    struct link_line old = {.name = "Minsu",
-                            .subject = "01-plug",
-                            .cells = {"kept", "round 1", "0"},
-                            .seed = lab->model.look.seed};
+    struct result_line old = {.name = "Minsu",
+                              .subject = "01-plug",
+                              .cells = {"kept", "round 1", "0"},
+                              .seed = lab->model.look.seed};
     char line[200] = "";
     (void)state;
-    link_line_add(&TEXT(line), &old, LANGUAGE_EN);
+    result_line_add(&TEXT(line), &old, LANGUAGE_EN);
     paste(lab, line);
     assert_shows(lab, "0 used");
     assert_shows(lab, "\"kept\"");
@@ -135,7 +135,7 @@ static void pasted_nights_stand_beside_the_known_ways(void **state)
 {
     static char page[65536];
     char own[600] = "", other[600] = "", why[400] = "";
-    struct link_line line;
+    struct result_line line;
     struct night night;
     struct lab *lab = open_link("#error-pages&seed=9&v=" OUTAGE_VERSION);
     struct oncall *oncall = on_call_of(&lab->model)->oncall;
@@ -151,15 +151,15 @@ static void pasted_nights_stand_beside_the_known_ways(void **state)
     type(lab, "yMinsu");
     press(lab, KEY_CODE_ENTER);
     assert_shows(lab, "outage night | Minsu | 01-error-pages | changed nothing | lost ");
-    assert_true(for_chat_is_shown(&lab->model));
+    assert_true(share_text_is_shown(&lab->model));
     press(lab, KEY_CODE_ESCAPE);
     night_line_add(oncall, &TEXT(own));
     const char *at = own;
-    assert_true(link_line_next(&at, &line) && line.seed == 9);
+    assert_true(result_line_next(&at, &line) && line.seed == 9);
     strcpy(line.name, "<b>Jiyeon");
     strcpy(line.cells[0], "+0:40 kill web-1");
     strcpy(line.cells[2], "failed 1,234");
-    link_line_add(&TEXT(other), &line, LANGUAGE_KO);
+    result_line_add(&TEXT(other), &line, LANGUAGE_KO);
     assert_true(night_read(oncall, own, &night, &TEXT(why)) && nights_take(oncall, &night));
     for (size_t form = 0; form < FORMS - 1; form++) { /* the last form needs known names */
         paste_three(lab, form, "ㅋㅋ", other, "s");

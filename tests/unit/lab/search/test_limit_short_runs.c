@@ -25,12 +25,13 @@ static const struct limit_result *find_limit(const char *script, struct limit_op
 }
 
 /* Searches a system that passes up to `capacity`, and returns the number of runs. */
-static unsigned count_runs_to_find_capacity(struct gap *gap, uint64_t capacity, uint64_t estimate)
+static unsigned count_runs_to_find_capacity(struct bisection *gap, uint64_t capacity,
+                                            uint64_t estimate)
 {
     static struct limit_verdict passed = {.held = true}, failed;
     unsigned runs = 0;
     failed.estimate = estimate;
-    *gap = (struct gap){0};
+    *gap = (struct bisection){0};
     for (uint64_t load; (load = bisection_choose_next_load(gap, 8000, 64511)); runs++)
         bisection_record_load_verdict(gap, load, load <= capacity ? &passed : &failed);
     return runs;
@@ -38,7 +39,7 @@ static unsigned count_runs_to_find_capacity(struct gap *gap, uint64_t capacity, 
 
 static void an_estimate_changes_only_the_number_of_runs(void **state)
 {
-    struct gap plain, aimed;
+    struct bisection plain, aimed;
     (void)state;
     for (uint64_t capacity = 3000; capacity < 66000; capacity += 97) {
         unsigned runs = count_runs_to_find_capacity(&plain, capacity, 0);

@@ -48,7 +48,7 @@ static void the_subcommand_says_why(void **state)
     assert_non_null(strstr(said, "available only on Linux"));
 }
 
-static void hear(void *user, const struct guest_output *output)
+static void hear(void *user, const struct external_app_output *output)
 {
     (void)user, (void)output;
 }

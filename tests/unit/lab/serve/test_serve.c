@@ -18,15 +18,16 @@
 /* --- requests --------------------------------------------------------------------------------- */
 
 /* What was found, one line each: the words between bars, an error, or that it is foreign. */
-static void found_add(struct text *text, const struct split *split, enum split_found found)
+static void found_add(struct text *text, const struct resp_parser *split,
+                      enum resp_parser_found found)
 {
     const char *at = split->words;
     struct string word;
-    if (found == SPLIT_FOREIGN)
+    if (found == RESP_PARSER_FOREIGN)
         text_add(text, "foreign");
-    else if (found == SPLIT_ERROR)
+    else if (found == RESP_PARSER_ERROR)
         text_add(text, split->error);
-    while (found == SPLIT_REQUEST && string_next(&at, split->words + split->bytes, &word)) {
+    while (found == RESP_PARSER_REQUEST && string_next(&at, split->words + split->bytes, &word)) {
         text_add(text, at - word.bytes - 1 == word.at ? "|" : "?");
         text_add_bytes(text, word.at, word.bytes);
         assert_int_equal(word.at[word.bytes], 0);
@@ -37,24 +38,24 @@ static void found_add(struct text *text, const struct split *split, enum split_f
 /* The same bytes in one piece, and in two that are cut at `cut`; `step`: in pieces of so many. */
 static void split_all(struct text *text, struct string said, size_t cut, size_t step)
 {
-    struct split split = {0};
-    enum split_found found = SPLIT_MORE;
+    struct resp_parser split = {0};
+    enum resp_parser_found found = RESP_PARSER_MORE;
     text_clear(text);
-    for (size_t from = 0; from < said.bytes && found < SPLIT_ERROR;) {
+    for (size_t from = 0; from < said.bytes && found < RESP_PARSER_ERROR;) {
         size_t to = from < cut ? cut : from + step;
         to = to < said.bytes ? to : said.bytes;
         char *piece = malloc(to - from); /* a sanitizer sees who reads beyond it */
         memcpy(piece, said.at + from, to - from);
         const char *at = piece, *end = piece + (to - from);
-        while ((found = split_next(&split, &at, end)) != SPLIT_MORE) {
+        while ((found = resp_parser_next(&split, &at, end)) != RESP_PARSER_MORE) {
             found_add(text, &split, found);
-            if (found != SPLIT_REQUEST)
+            if (found != RESP_PARSER_REQUEST)
                 break;
         }
         free(piece);
         from = to;
     }
-    split_release(&split);
+    resp_parser_release(&split);
 }
 
 #define SAID(words)                                                                                \
@@ -140,15 +141,15 @@ static void test_promises(void **state)
     static char line[70000];
     static const char promise[] = "*2147483647\r\n$536870912\r\nabc";
     const char *at = promise;
-    struct split split = {0};
+    struct resp_parser split = {0};
     memset(line, 'a', sizeof line);
-    assert_int_equal(split_next(&split, &at, promise + sizeof promise - 1), SPLIT_MORE);
+    assert_int_equal(resp_parser_next(&split, &at, promise + sizeof promise - 1), RESP_PARSER_MORE);
     assert_true(split.room < 1000);
-    split_release(&split);
+    resp_parser_release(&split);
     at = line;
-    assert_int_equal(split_next(&split, &at, line + sizeof line), SPLIT_ERROR);
+    assert_int_equal(resp_parser_next(&split, &at, line + sizeof line), RESP_PARSER_ERROR);
     assert_string_equal(split.error, "Protocol error: too big inline request");
-    split_release(&split);
+    resp_parser_release(&split);
 }
 
 /* --- clocks ----------------------------------------------------------------------------------- */

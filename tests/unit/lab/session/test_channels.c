@@ -121,7 +121,8 @@ static void who_does_not_read_is_cut_off(void **unused)
     const struct string words[] = {string_of("PUBLISH"), string_of("news"), string_of(letters)};
     ask(world, "CONFIG SET client-output-buffer-limit \"pubsub 1mb 0 0\"");
     gets(world, 1, "SUBSCRIBE news", SUBSCRIBED);
-    assert_true(world_input(world, &(struct guest_input){.kind = GUEST_RESTS, .number = 1}));
+    assert_true(
+        world_input(world, &(struct external_app_input){.kind = EXTERNAL_APP_RESTS, .number = 1}));
     for (unsigned i = 0; i < 200 && !logged(world, "output buffer limits"); i++) {
         sends_words(world, 2, words, 3);
         hears(world, 2, 1000);
@@ -234,8 +235,8 @@ static void an_app_finds_the_new_master_by_a_sentinel(void **unused)
     plain_say(world, "machine redis-2");
     plain_say(world, "add store copy on redis-2 save= replicaof=cache");
     plain_say(world, "add sentinel s1 on app-1 watch=cache quorum=1 down-after-milliseconds=1000");
-    served_put(world, component_find(world, "cache"), 16379);
-    served_put(world, component_find(world, "copy"), 16380);
+    external_ports_put(world, component_find(world, "cache"), 16379);
+    external_ports_put(world, component_find(world, "copy"), 16380);
     run_more_ms(world, 15000);
     guest_connects(world, 1, "s1");
     guest_connects(world, 2, "s1");

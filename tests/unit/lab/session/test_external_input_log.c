@@ -8,32 +8,33 @@
 
 /* --- pieces ----------------------------------------------------------------------------------- */
 
-static void put(struct tape *tape, struct dice *dice, uint32_t most)
+static void put(struct input_log *tape, struct dice *dice, uint32_t most)
 {
     static char words[200000];
-    struct tape_input input = {tape->time_ns + draw(dice, 3) * draw(dice, 100000), 0, false, {0}};
+    struct input_log_input input = {
+        tape->time_ns + draw(dice, 3) * draw(dice, 100000), 0, false, {0}};
     input.events = tape->events + draw(dice, 5);
     input.repeated = draw(dice, 2) != 0;
-    input.input.kind = draw(dice, GUEST_LEAVES + 1);
+    input.input.kind = draw(dice, EXTERNAL_APP_LEAVES + 1);
     input.input.number = draw(dice, 2000);
-    input.input.to = input.input.kind == GUEST_OPENS ? draw(dice, 900) : 0;
-    if (input.input.kind == GUEST_SAYS) {
+    input.input.to = input.input.kind == EXTERNAL_APP_OPENS ? draw(dice, 900) : 0;
+    if (input.input.kind == EXTERNAL_APP_SAYS) {
         input.input.bytes = draw(dice, most);
         memset(words, (int)(input.input.bytes % 251), input.input.bytes + 1);
         input.input.words = words;
     }
-    assert_true(tape_put(tape, &input));
+    assert_true(input_log_put(tape, &input));
 }
 
 /* Of the first inputs of a tape, one number. */
-static uint64_t sum(const struct tape *tape, uint64_t count)
+static uint64_t sum(const struct input_log *tape, uint64_t count)
 {
-    struct tape_reader reader = tape_at(tape, 0);
-    struct tape_input input;
+    struct input_log_reader reader = input_log_at(tape, 0);
+    struct input_log_input input;
     uint64_t all = 0;
     for (uint64_t i = 0; i < count; i++) {
-        assert_true(tape_next(&reader, &input));
-        const struct guest_input *said_here = &input.input;
+        assert_true(input_log_next(&reader, &input));
+        const struct external_app_input *said_here = &input.input;
         all = all * 31 + input.time_ns + input.events * 7 + said_here->kind + said_here->number +
               said_here->to + input.repeated;
         for (uint32_t b = 0; b < said_here->bytes; b += 977)
@@ -47,14 +48,14 @@ static void tapes_share_what_they_have_in_common(void **unused)
     (void)unused;
     for (uint64_t seed = 1; seed <= 6; seed++) {
         struct dice dice = {seed};
-        struct tape_memory memory = {0, TAPE_BYTES_MOST};
-        struct tape first = {.memory = &memory}, second = first, third = first;
+        struct input_log_memory memory = {0, INPUT_LOG_BYTES_MOST};
+        struct input_log first = {.memory = &memory}, second = first, third = first;
         uint32_t most = seed % 2 ? 200 : 150000; /* larger than a piece, too */
         for (uint32_t i = 0; i < (seed % 2 ? 3000u : 30u); i++)
             put(&first, &dice, most);
         uint64_t common = draw(&dice, (uint32_t)first.count + 1), bytes = memory.bytes;
         uint64_t of_common = sum(&first, common), of_first = sum(&first, first.count);
-        assert_true(tape_share(&second, &first, common));
+        assert_true(input_log_share(&second, &first, common));
         assert_int_equal(memory.bytes, bytes);
         put(&second, &dice, most);
         put(&first, &dice, most);
@@ -62,26 +63,26 @@ static void tapes_share_what_they_have_in_common(void **unused)
         assert_int_equal(sum(&first, first.count - 1), of_first);
         assert_int_equal(sum(&second, common), of_common);
         uint64_t of_second = sum(&second, second.count), count = second.count;
-        assert_true(tape_share(&third, &second, count));
-        assert_true(tape_join(&third, &first));
+        assert_true(input_log_share(&third, &second, count));
+        assert_true(input_log_join(&third, &first));
         assert_int_equal(sum(&third, count), of_second);
         assert_int_equal(third.count, count + first.count);
-        tape_cut(&first, common);
+        input_log_cut(&first, common);
         put(&first, &dice, most);
         assert_int_equal(sum(&first, common), of_common);
         assert_int_equal(sum(&third, count), of_second);
         for (uint64_t i = 0; i < 20; i++) {
             uint64_t number = draw(&dice, (uint32_t)count + 1);
-            struct tape_reader there = tape_at(&second, number);
-            struct tape_input input;
+            struct input_log_reader there = input_log_at(&second, number);
+            struct input_log_input input;
             assert_int_equal(there.number, number);
-            if (tape_next(&there, &input))
-                assert_in_range(tape_before(&second, input.time_ns), 0, number);
+            if (input_log_next(&there, &input))
+                assert_in_range(input_log_before(&second, input.time_ns), 0, number);
         }
-        assert_int_equal(tape_before(&second, second.time_ns + 1), second.count);
-        tape_clear(&first);
-        tape_clear(&second);
-        tape_clear(&third);
+        assert_int_equal(input_log_before(&second, second.time_ns + 1), second.count);
+        input_log_clear(&first);
+        input_log_clear(&second);
+        input_log_clear(&third);
         assert_int_equal(memory.bytes, 0);
     }
 }
@@ -93,7 +94,7 @@ static void going_back_plays_it_again(void **unused)
     (void)unused;
     struct session *session = served(SHOP, true, 0);
     assert_false(says(session, 1, "PING"));
-    assert_true(does(session, GUEST_OPENS, 1));
+    assert_true(does(session, EXTERNAL_APP_OPENS, 1));
     to(session, SECOND_NS);
     assert_true(says(session, 1, "SET order:1 tea"));
     to(session, 2 * SECOND_NS);
@@ -121,15 +122,15 @@ static void a_new_connection_goes_another_way(void **unused)
     (void)unused;
     struct session *session = served(SHOP, true, 0);
     struct session_branch branch;
-    assert_true(does(session, GUEST_OPENS, 1));
-    assert_true(does(session, GUEST_OPENS, 2));
+    assert_true(does(session, EXTERNAL_APP_OPENS, 1));
+    assert_true(does(session, EXTERNAL_APP_OPENS, 2));
     assert_true(says(session, 1, "SET order:1 tea"));
     to(session, SECOND_NS);
     assert_true(says(session, 1, "SET order:1 coffee"));
     to(session, 2 * SECOND_NS);
     uint64_t left = session_digest(session);
     assert_true(session_rewind(session, SECOND_NS));
-    assert_true(does(session, GUEST_OPENS, 1));
+    assert_true(does(session, EXTERNAL_APP_OPENS, 1));
     assert_true(session_connected(session));
     assert_true(holds(session, "shop.connections == 1")); /* what else was open is closed */
     assert_true(session_branch(session, 1, &branch));
@@ -151,7 +152,7 @@ static void twins_hear_the_same(void **unused)
 {
     (void)unused;
     struct session *session = served(SHOP, true, 0);
-    assert_true(does(session, GUEST_OPENS, 1));
+    assert_true(does(session, EXTERNAL_APP_OPENS, 1));
     assert_true(says(session, 1, "SET a 1"));
     to(session, SECOND_NS);
     line(session, "variant plain");
@@ -182,7 +183,7 @@ static void a_full_tape_ends_what_an_app_may_say(void **unused)
     char request[300] = "SET a ";
     uint32_t said_so_far = 0;
     memset(request + 6, 'v', 200);
-    assert_true(does(session, GUEST_OPENS, 1));
+    assert_true(does(session, EXTERNAL_APP_OPENS, 1));
     assert_false(session_input_full(session, &error));
     while (says(session, 1, request)) {
         to(session, session_now(session) + MS_NS);
@@ -195,7 +196,7 @@ static void a_full_tape_ends_what_an_app_may_say(void **unused)
     struct value commands;
     assert_true(session_figure(session, "shop.commands", &commands));
     assert_int_equal(commands.number, said_so_far);
-    assert_true(does(session, GUEST_CLOSES, 1)); /* it can always hang up */
+    assert_true(does(session, EXTERNAL_APP_CLOSES, 1)); /* it can always hang up */
     session_close(session);
 }
 
@@ -213,14 +214,14 @@ static void passwords_are_kept_nowhere(void **unused)
         {"SET auth secret", "SET auth secret"},
     };
     struct session *session = served(SHOP, true, 0);
-    assert_true(does(session, GUEST_OPENS, 1));
+    assert_true(does(session, EXTERNAL_APP_OPENS, 1));
     for (size_t i = 0; i < sizeof lines / sizeof *lines; i++)
         assert_true(says(session, 1, lines[i][0]));
     uint64_t inputs;
-    const struct tape *tape = history_tape(session_variant(session, 0)->history, &inputs);
-    struct tape_reader reader = tape_at(tape, inputs - sizeof lines / sizeof *lines);
-    struct tape_input input;
-    for (size_t i = 0; tape_next(&reader, &input); i++) {
+    const struct input_log *tape = history_tape(session_variant(session, 0)->history, &inputs);
+    struct input_log_reader reader = input_log_at(tape, inputs - sizeof lines / sizeof *lines);
+    struct input_log_input input;
+    for (size_t i = 0; input_log_next(&reader, &input); i++) {
         char words[200] = "";
         struct string word;
         const char *at = input.input.words;
@@ -255,7 +256,7 @@ static void any_run_can_be_repeated(void **unused)
             assert_true(
                 session_rewind(session, session_now(session) / 100 * (80 + draw(&dice, 21))));
         else if (choice < 60)
-            does(session, draw(&dice, 5) ? GUEST_OPENS : GUEST_CLOSES, number);
+            does(session, draw(&dice, 5) ? EXTERNAL_APP_OPENS : EXTERNAL_APP_CLOSES, number);
         else if (choice < 200)
             session_advance(session, session_now(session) + draw(&dice, 40000) * 1000, 0);
         snprintf(request, sizeof request, "%s k:%u %u", draw(&dice, 3) ? "SET" : "LPUSH",
@@ -274,7 +275,7 @@ static void any_run_can_be_repeated(void **unused)
     }
     line(session, "branch whole");
     assert_true(session_rewind(session, end_ns / 2));
-    assert_true(does(session, GUEST_OPENS, 1));
+    assert_true(does(session, EXTERNAL_APP_OPENS, 1));
     line(session, "branch-go whole");
     assert_int_equal(session_digest(session), digest);
     session_close(session);

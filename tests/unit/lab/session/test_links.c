@@ -67,18 +67,18 @@ static void test_each_world_and_lesson_fits_and_repeats(void **state)
     (void)state;
     for (enum shelf shelf = SHELF_LESSONS; shelf <= SHELF_WORLDS; shelf += SHELF_WORLDS) {
         uint32_t count;
-        struct content *places = places_list(shelf, &count);
+        struct content *places = content_paths_list(shelf, &count);
         assert_true(count > 10);
         for (uint32_t i = 0; i < count; i++) {
             struct lab *lab = open_lab(LANGUAGE_EN);
-            char *path = places_world(places[i].path, &(struct error){0});
+            char *path = content_paths_world(places[i].path, &(struct error){0});
             assert_true(model_open_file(&lab->model, path));
             run(lab, "run 200ms");
             assert_link_repeats(lab);
             close_lab(lab);
             free(path);
         }
-        places_free(places, count);
+        content_paths_free(places, count);
     }
 }
 

@@ -11,7 +11,7 @@
 #define CLIENT(name, settings)                                                                     \
     "add client " name " on phones rate=1000/s arrival=constant " settings "\n"
 
-static struct collision collision;
+static struct race_replay collision;
 
 static struct session *finish(const char *script)
 {
@@ -24,16 +24,16 @@ static void read_first(struct session *session, enum anomaly_kind kind)
 {
     struct anomaly pairs[ANOMALY_PAIRS_MAX];
     const uint64_t digest = session_digest(session);
-    assert_true(collision_list(session_variant(session, 0)->world, 0, kind, pairs) > 0);
-    assert_true(collision_read(session, 0, &pairs[0], NULL, &collision));
+    assert_true(race_replay_list(session_variant(session, 0)->world, 0, kind, pairs) > 0);
+    assert_true(race_replay_read(session, 0, &pairs[0], NULL, &collision));
     assert_int_equal(session_digest(session), digest);
     for (uint32_t i = 1; i < collision.row_count; i++)
         assert_true(collision.rows[i - 1].time_ns <= collision.rows[i].time_ns);
 }
 
-static const struct collision_row *row_with(enum collision_side side, const char *words)
+static const struct race_replay_row *row_with(enum race_replay_side side, const char *words)
 {
-    for (const struct collision_row *row = collision.rows;
+    for (const struct race_replay_row *row = collision.rows;
          row < collision.rows + collision.row_count; row++)
         if (row->side == side && (strstr(row->code, words) || strstr(row->note, words)))
             return row;
@@ -55,15 +55,15 @@ static void lost_update(void **state)
         SHOP "route buy \"begin; lock item; n = select stock 2; update stock 2 = n - 1; unlock "
              "item; commit\"\n" CLIENT("people", "to=shop route=buy start=1s count=80") "run 3s\n");
     assert_int_equal(
-        collision_list(session_variant(session, 0)->world, 0, ANOMALY_LOST_UPDATE, pairs), 16);
+        race_replay_list(session_variant(session, 0)->world, 0, ANOMALY_LOST_UPDATE, pairs), 16);
     read_first(session, ANOMALY_LOST_UPDATE);
-    const struct collision_row *read = row_with(COLLISION_B, "40, stale");
-    const struct collision_row *commit = row_with(COLLISION_A, "committed");
-    assert_true(row_with(COLLISION_B, "waits for A")->bars[COLLISION_A] == BAR_HOLDS_LOCK);
-    assert_true(row_with(COLLISION_A, "unlock") < read && read < commit);
+    const struct race_replay_row *read = row_with(RACE_REPLAY_B, "40, stale");
+    const struct race_replay_row *commit = row_with(RACE_REPLAY_A, "committed");
+    assert_true(row_with(RACE_REPLAY_B, "waits for A")->bars[RACE_REPLAY_A] == BAR_HOLDS_LOCK);
+    assert_true(row_with(RACE_REPLAY_A, "unlock") < read && read < commit);
     assert_true(read->wrong && read->arrow == ARROW_READ && commit->arrow == ARROW_WRITE);
     assert_string_equal(commit->shared, "39");
-    assert_true(row_with(COLLISION_B, "overwrites")->wrong);
+    assert_true(row_with(RACE_REPLAY_B, "overwrites")->wrong);
     assert_has(collision.cause, "unlocks before it commits");
     session_language(session, LANGUAGE_KO);
     line(session, "report collision buy");
@@ -95,15 +95,15 @@ static void rows_carry_their_step_and_fault(void **state)
                  "people",
                  "to=shop route=buy start=1s count=2") "at 1.03s pause shop for 5ms\nrun 3s\n");
     read_first(session, ANOMALY_LOST_UPDATE);
-    const struct collision_row *read = row_with(COLLISION_A, "locked = select");
+    const struct race_replay_row *read = row_with(RACE_REPLAY_A, "locked = select");
     assert_int_equal(read->step.type, STEP_SELECT);
     assert_int_equal(read->step.option_count, 1);
     assert_string_equal(read->code + read->step.variable_at + read->step.variable_bytes,
                         "select stock 1 timeout=9s");
-    assert_int_equal(row_with(COLLISION_A, "publisher = ")->step.type, STEP_ASSIGN);
-    assert_int_equal(row_with(COLLISION_A, "sleep")->step.option_count, 0);
+    assert_int_equal(row_with(RACE_REPLAY_A, "publisher = ")->step.type, STEP_ASSIGN);
+    assert_int_equal(row_with(RACE_REPLAY_A, "sleep")->step.option_count, 0);
     assert_string_equal(read->fault.process, "");
-    const struct collision_row *fault = row_with(COLLISION_BETWEEN, "shop: ");
+    const struct race_replay_row *fault = row_with(RACE_REPLAY_BETWEEN, "shop: ");
     assert_string_equal(fault->fault.process, "shop");
     assert_string_equal(fault->fault.words, fault->note + strlen("shop: "));
     session_close(session);
@@ -118,10 +118,10 @@ static void duplicate_behind_a_call(void **state)
             "people",
             "to=shop route=pay start=1s count=1 retry=1") "break pay work sleep 2s\nrun 4s\n");
     read_first(session, ANOMALY_DUPLICATED);
-    const struct collision_row *timeout = row_with(COLLISION_BETWEEN, "request 1 timed out");
-    assert_true(row_with(COLLISION_A, "insert orders 1") < timeout);
-    assert_true(timeout < row_with(COLLISION_B, "call shop-2 charge"));
-    assert_string_equal(row_with(COLLISION_B, "applied again")->shared, "2");
+    const struct race_replay_row *timeout = row_with(RACE_REPLAY_BETWEEN, "request 1 timed out");
+    assert_true(row_with(RACE_REPLAY_A, "insert orders 1") < timeout);
+    assert_true(timeout < row_with(RACE_REPLAY_B, "call shop-2 charge"));
+    assert_string_equal(row_with(RACE_REPLAY_B, "applied again")->shared, "2");
     assert_string_equal(collision.cause, "");
     session_close(session);
 }
@@ -132,8 +132,8 @@ static void duplicate_in_shorthand(void **state)
     struct session *session = finish(SHOP "set shop calls=db calls_op=insert external=2s\n" CLIENT(
         "people", "to=shop start=1s count=1 retry=1") "run 6s\n");
     read_first(session, ANOMALY_DUPLICATED);
-    assert_string_equal(row_with(COLLISION_A, "insert")->shared, "1");
-    assert_string_equal(row_with(COLLISION_B, "applied again")->shared, "2");
+    assert_string_equal(row_with(RACE_REPLAY_A, "insert")->shared, "1");
+    assert_string_equal(row_with(RACE_REPLAY_B, "applied again")->shared, "2");
     session_close(session);
 }
 
@@ -145,11 +145,11 @@ static void expired_lease(void **state)
             "one", "to=shop route=job start=1s count=1 timeout=9s")
                    CLIENT("two", "to=shop-2 route=job start=2.3s count=1 timeout=9s") "run 6s\n");
     read_first(session, ANOMALY_LOCK_OVERLAP);
-    assert_true(row_with(COLLISION_A, "lease expires") <
-                row_with(COLLISION_B, "A has not unlocked"));
-    assert_true(row_with(COLLISION_A, "lease expires")->time_ns <=
-                row_with(COLLISION_A, "sleep")->time_ns + 1030 * MS_NS);
-    assert_string_equal(collision.sides[COLLISION_B].process, "shop-2");
+    assert_true(row_with(RACE_REPLAY_A, "lease expires") <
+                row_with(RACE_REPLAY_B, "A has not unlocked"));
+    assert_true(row_with(RACE_REPLAY_A, "lease expires")->time_ns <=
+                row_with(RACE_REPLAY_A, "sleep")->time_ns + 1030 * MS_NS);
+    assert_string_equal(collision.sides[RACE_REPLAY_B].process, "shop-2");
     assert_has(collision.cause, "lease expired");
     session_close(session);
 }
@@ -164,10 +164,10 @@ static void stale_cache(void **state)
                     "commit\"\n" CLIENT("people", "to=shop route=show start=1s count=300")
                         CLIENT("seller", "to=shop route=change start=1.1s count=1") "run 2s\n");
     read_first(session, ANOMALY_STALE_READ);
-    const struct collision_row *commit = row_with(COLLISION_B, "committed");
+    const struct race_replay_row *commit = row_with(RACE_REPLAY_B, "committed");
     assert_string_equal(commit->shared, "row 7");
-    assert_true(row_with(COLLISION_A, "set redis stock:1 = 40") < commit);
-    assert_true(commit < row_with(COLLISION_BETWEEN, "reads the old value"));
+    assert_true(row_with(RACE_REPLAY_A, "set redis stock:1 = 40") < commit);
+    assert_true(commit < row_with(RACE_REPLAY_BETWEEN, "reads the old value"));
     assert_has(collision.cause, "deletes the cache key before it commits");
     session_close(session);
 }
@@ -182,9 +182,10 @@ static void event_without_row(void **state)
         "commit\"\n" CLIENT(
             "people", "to=shop route=order start=1s count=1") "break order commit kill\nrun 3s\n");
     read_first(session, ANOMALY_EVENT_WITHOUT_ROW);
-    assert_true(row_with(COLLISION_A, "publish") < row_with(COLLISION_BETWEEN, "shop: killed"));
-    assert_ptr_equal(row_with(COLLISION_A, "has no row"), &collision.rows[collision.row_count - 1]);
-    assert_string_equal(collision.sides[COLLISION_B].title, "");
+    assert_true(row_with(RACE_REPLAY_A, "publish") < row_with(RACE_REPLAY_BETWEEN, "shop: killed"));
+    assert_ptr_equal(row_with(RACE_REPLAY_A, "has no row"),
+                     &collision.rows[collision.row_count - 1]);
+    assert_string_equal(collision.sides[RACE_REPLAY_B].title, "");
     assert_has(collision.cause, "publishes inside a transaction");
     session_close(session);
 }
@@ -220,7 +221,7 @@ static void kept_pairs_are_bounded(void **state)
                        1);
     assert_null(anomaly_pair(world, ANOMALY_STALE_READ, ANOMALY_PAIRS_MAX));
     struct anomaly pairs[ANOMALY_PAIRS_MAX];
-    assert_int_equal(collision_list(world, routes[1], ANOMALY_STALE_READ, pairs), 8);
+    assert_int_equal(race_replay_list(world, routes[1], ANOMALY_STALE_READ, pairs), 8);
     assert_int_equal(pairs[0].age_ns, 199);
     session_close(session);
 }
@@ -267,7 +268,7 @@ static void gap_deadlock_has_advice_that_works(void **state)
     for (size_t i = 0; i < sizeof lockers / sizeof *lockers; i++) {
         assert_int_equal(sign_up(lockers[i], "stock.rows == 3"), 1);
         assert_has(collision.concept, "gap lock");
-        assert_has(row_with(COLLISION_A, "stock")->shared, "gap at stock:1");
+        assert_has(row_with(RACE_REPLAY_A, "stock")->shared, "gap at stock:1");
         assert_has(collision.advice, "catch the duplicate-key error, or use READ COMMITTED");
     }
     assert_int_equal(sign_up("begin isolation=read-committed; select stock k for update; sleep "

@@ -4,14 +4,14 @@
 #include "sim/reachability.h"
 #include "tests/unit/fixtures/session_fixture.h"
 
-static void reach_says(struct session *session, const char *name, enum reach_end end,
+static void reach_says(struct session *session, const char *name, enum reachability_end end,
                        const char *expected)
 {
     const struct world *world = session_variant(session, 0)->world;
     uint32_t id = component_find(world, name);
     char words[200] = "";
     assert_int_equal(world_reach(world, id).end, end);
-    reach_add(&TEXT(words), world, id, end);
+    reachability_add(&TEXT(words), world, id, end);
     assert_string_equal(words, expected);
 }
 
@@ -19,17 +19,17 @@ static void a_part_out_of_reach_says_what_its_client_program_says(void **unused)
 {
     static const struct {
         const char *before;
-        enum reach_end end;
+        enum reachability_end end;
         const char *says;
-    } rows[] = {{"kill cache", REACH_REFUSED,
+    } rows[] = {{"kill cache", REACHABILITY_REFUSED,
                  "Could not connect to Redis at cache:6379: Connection refused\n"},
-                {"start cache", REACH_ANSWERS, ""},
-                {"pause cache", REACH_SILENT, ""},
-                {"resume cache", REACH_ANSWERS, ""},
-                {"isolate redis-1", REACH_TIMED_OUT,
+                {"start cache", REACHABILITY_ANSWERS, ""},
+                {"pause cache", REACHABILITY_SILENT, ""},
+                {"resume cache", REACHABILITY_ANSWERS, ""},
+                {"isolate redis-1", REACHABILITY_TIMED_OUT,
                  "Could not connect to Redis at cache:6379: Connection timed out\n"},
-                {"heal redis-1", REACH_ANSWERS, ""},
-                {"power-cut redis-1", REACH_NO_ROUTE,
+                {"heal redis-1", REACHABILITY_ANSWERS, ""},
+                {"power-cut redis-1", REACHABILITY_NO_ROUTE,
                  "Could not connect to Redis at cache:6379: No route to host\n"}};
     (void)unused;
     struct session *session = opened(WORLD);
@@ -40,7 +40,7 @@ static void a_part_out_of_reach_says_what_its_client_program_says(void **unused)
         line(session, "run 100ms");
         reach_says(session, "cache", rows[i].end, rows[i].says);
     }
-    reach_says(session, "redis-1", REACH_NO_ROUTE,
+    reach_says(session, "redis-1", REACHABILITY_NO_ROUTE,
                "ssh: connect to host redis-1 port 22: No route to host\n");
     session_close(session);
 }

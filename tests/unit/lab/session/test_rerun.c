@@ -37,15 +37,15 @@ static void a_shared_run_holds_what_was_said(void **unused)
     (void)unused;
     static struct shared shared;
     struct session *session = served(SHOP, true, 0);
-    struct guest_input port = {.kind = GUEST_SERVES, .port = 16379};
+    struct external_app_input port = {.kind = EXTERNAL_APP_SERVES, .port = 16379};
     port.to = component_find(session_variant(session, 0)->world, "cache");
     assert_true(session_input(session, &port));
-    assert_true(does(session, GUEST_OPENS, 1));
+    assert_true(does(session, EXTERNAL_APP_OPENS, 1));
     assert_true(says(session, 1, "SET order:1 tea"));
     to(session, SECOND_NS);
     line(session, "pause cache for 100ms");
     assert_true(says(session, 1, "SET order:\n\x1b[2J%\xff \"quoted\\\" 커피"));
-    assert_true(does(session, GUEST_CLOSES, 1));
+    assert_true(does(session, EXTERNAL_APP_CLOSES, 1));
     to(session, 2 * SECOND_NS);
     share(session, &shared);
     assert_non_null(
@@ -74,10 +74,10 @@ static void requests_of_any_length_are_written(void **unused)
     }
     for (unsigned i = 0; i < 100; i++)
         at = string_pack(at, string_of("x"));
-    struct guest_input input = {.kind = GUEST_SAYS, .number = 1, .wire_bytes = 50000};
+    struct external_app_input input = {.kind = EXTERNAL_APP_SAYS, .number = 1, .wire_bytes = 50000};
     input.words = words;
     input.bytes = (uint32_t)(at - words);
-    assert_true(does(session, GUEST_OPENS, 1));
+    assert_true(does(session, EXTERNAL_APP_OPENS, 1));
     assert_true(session_input(session, &input));
     to(session, SECOND_NS);
     assert_repeats(session);
@@ -131,7 +131,7 @@ static void letters_stand_for_data(void **unused)
     int descriptor = mkstemp(path);
     assert_true(descriptor >= 0);
     close(descriptor);
-    assert_true(does(session, GUEST_OPENS, 1));
+    assert_true(does(session, EXTERNAL_APP_OPENS, 1));
     assert_true(says(session, 1, "SET user:7 alice EX 100"));
     assert_true(says(session, 1, "HSET cart:7 alice 5551234 bob 3"));
     assert_true(says(session, 1, "HGET cart:7 alice"));
@@ -168,8 +168,8 @@ static void any_run_can_be_shared(void **unused)
                                          "variant a",
                                          "keep a",
                                          "mark here"};
-    static const uint32_t ends[] = {GUEST_OPENS,  GUEST_OPENS,  GUEST_OPENS,
-                                    GUEST_CLOSES, GUEST_CLOSES, GUEST_LEAVES};
+    static const uint32_t ends[] = {EXTERNAL_APP_OPENS,  EXTERNAL_APP_OPENS,  EXTERNAL_APP_OPENS,
+                                    EXTERNAL_APP_CLOSES, EXTERNAL_APP_CLOSES, EXTERNAL_APP_LEAVES};
     for (uint64_t seed = 1; seed <= 4; seed++) {
         struct dice dice = {seed};
         struct error error;
@@ -202,7 +202,7 @@ static void another_setting_keeps_what_was_lost(void **unused)
     struct session *session = served("seed 7\nmachine redis-1\nmachine laptop\nadd store cache on "
                                      "redis-1 save=\"\"\nadd guest shop on laptop\n",
                                      true, 0);
-    assert_true(does(session, GUEST_OPENS, 1));
+    assert_true(does(session, EXTERNAL_APP_OPENS, 1));
     assert_true(says(session, 1, "SET order:1 tea"));
     assert_true(says(session, 1, "SET order:2 cake"));
     to(session, 2 * SECOND_NS);
@@ -250,7 +250,7 @@ static void what_comes_after_the_fault_hides_no_loss(void **unused)
     struct session *session = served("seed 7\nmachine redis-1\nmachine laptop\nadd store cache on "
                                      "redis-1 save=\"\"\nadd guest shop on laptop\n",
                                      true, 0);
-    assert_true(does(session, GUEST_OPENS, 1));
+    assert_true(does(session, EXTERNAL_APP_OPENS, 1));
     assert_true(says(session, 1, "SET session:1 x"));
     assert_true(says(session, 1, "SAVE"));
     assert_true(says(session, 1, "DEL session:1"));
@@ -261,7 +261,7 @@ static void what_comes_after_the_fault_hides_no_loss(void **unused)
     line(session, "power-on redis-1");
     to(session, 4 * SECOND_NS);
     assert_non_null(strstr(told(session, "report app"), "the deletion was lost"));
-    assert_true(does(session, GUEST_OPENS, 2));
+    assert_true(does(session, EXTERNAL_APP_OPENS, 2));
     assert_true(says(session, 2, "SET order:1 bob"));
     assert_true(says(session, 2, "SET order:2 eve"));
     assert_true(says(session, 2, "SET session:1 y"));
@@ -284,16 +284,16 @@ static void short_connections_wait_for_slower_answers(void **unused)
                                      true, 0);
     char request[64];
     for (uint32_t i = 0; i < 20; i++) {
-        assert_true(does(session, GUEST_OPENS, 1));
+        assert_true(does(session, EXTERNAL_APP_OPENS, 1));
         snprintf(request, sizeof request, "SET order:%u tea", i);
         assert_true(says(session, 1, request));
         to(session, session_now(session) + 5 * MS_NS);
         assert_true(holds(session, "shop.in_flight == 0"));
-        assert_true(does(session, GUEST_CLOSES, 1));
+        assert_true(does(session, EXTERNAL_APP_CLOSES, 1));
     }
-    assert_true(does(session, GUEST_OPENS, 1));
+    assert_true(does(session, EXTERNAL_APP_OPENS, 1));
     assert_true(says(session, 1, "SET order:last tea"));
-    assert_true(does(session, GUEST_LEAVES, 1)); /* it did not wait for the answer */
+    assert_true(does(session, EXTERNAL_APP_LEAVES, 1)); /* it did not wait for the answer */
     to(session, SECOND_NS);
     assert_true(holds(session, "shop.acked == 20"));
     line(session, "power-cut redis-1");
@@ -314,7 +314,7 @@ static void a_key_stays_text(void **unused)
 {
     (void)unused;
     struct session *session = served(SHOP, true, 0);
-    assert_true(does(session, GUEST_OPENS, 1));
+    assert_true(does(session, EXTERNAL_APP_OPENS, 1));
     assert_true(says(session, 1, "SET a\x1b[2J\xff 1"));
     to(session, SECOND_NS);
     assert_non_null(strstr(told(session, "report app"), "a.[2J. "));
@@ -328,7 +328,7 @@ static void an_app_stays_connected(void **unused)
     (void)unused;
     struct session *session = served(SHOP, true, 0);
     session_set_served(session, true);
-    assert_true(does(session, GUEST_OPENS, 1));
+    assert_true(does(session, EXTERNAL_APP_OPENS, 1));
     assert_true(says(session, 1, "SET order:1 tea"));
     to(session, SECOND_NS);
     uint64_t digest = session_digest(session);

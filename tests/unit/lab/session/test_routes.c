@@ -413,7 +413,7 @@ static void outcomes_and_lines_reach_the_prompt(void **state)
 
 static void a_saved_world_defines_routes_before_their_users(void **state)
 {
-    char *saved = recipe_fold(
+    char *saved = world_writer_fold(
         "machine m\nadd server a on m\nadd balancer lb on m to=a\nroute gone\n  work 1ms\n"
         "route r\n  call lb\n  # note\n  work 1ms\nadd server b on m route=r\n",
         "route s \"work 1ms\"\nedit s add \"sleep 1s\"\nset a route=s\nremove gone\n");

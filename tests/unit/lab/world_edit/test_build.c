@@ -56,14 +56,14 @@ static void callers_follow_the_sentinels_and_the_file_knows_no_failover(void **s
     add(session, ADD_CACHE, "web");
     add(session, ADD_SENTINELS, "cache");
     type(session, "set web calls_timeout=200ms lettuce.read-from=upstream");
-    char *built = parts_of(world_of(session)), *before = recipe_write(session, 0, true);
+    char *built = parts_of(world_of(session)), *before = world_writer_write(session, 0, true);
     type(session, "set users rate=20/s");
     type(session, "run 12s");
     type(session, "power-cut redis-1");
     type(session, "run 15s");
     assert_all_are_served(session);
     type(session, "set users rate=200/s");
-    char *after = recipe_write(session, 0, true);
+    char *after = world_writer_write(session, 0, true);
     assert_string_equal(before, after);
     start_over(session);
     assert_parts(world_of(session), built);
@@ -84,7 +84,7 @@ static void the_replica_takes_the_place_of_a_master_that_is_removed(void **state
     take_out(session, "cache");
     type(session, "run 1s");
     assert_all_are_served(session);
-    char *file = recipe_write(session, 0, true);
+    char *file = world_writer_write(session, 0, true);
     assert_string_equal(file, "machine app-1\nmachine users-1\nmachine redis-2\n"
                               "add store cache-2 on redis-2\n"
                               "add server web on app-1 service=2ms calls_op=set calls_keys=unique "
@@ -170,7 +170,7 @@ static void any_key(struct session *session, uint64_t *seed)
     }
     type(session, "run 20ms");
     note("# 0");
-    assert_true(typed_undo(session, &TEXT(what)));
+    assert_true(input_history_undo(session, &TEXT(what)));
     assert_parts(world, before);
 }
 
@@ -209,7 +209,7 @@ static void any_keys_leave_a_world_that_runs_and_can_be_kept(void **state)
 static void so_it_is_in_each_world_of_the_sandbox(void **state)
 {
     uint32_t count;
-    struct content *worlds = places_list(SHELF_WORLDS, &count);
+    struct content *worlds = content_paths_list(SHELF_WORLDS, &count);
     (void)state;
     assert_true(count > 10);
     for (uint32_t i = 0; i < count; i++) {
@@ -220,7 +220,7 @@ static void so_it_is_in_each_world_of_the_sandbox(void **state)
             play(script, 100 + 2 * i + seed, 6);
         free(script);
     }
-    places_free(worlds, count);
+    content_paths_free(worlds, count);
 }
 
 static void the_file_keeps_the_changes_of_its_variant(void **state)
@@ -409,7 +409,7 @@ static bool exists(struct session *session, const char *name)
 
 static struct session *reopened(struct session *session)
 {
-    char *file = recipe_write(session, 0, true);
+    char *file = world_writer_write(session, 0, true);
     struct session *again = opened(file);
     free(file);
     session_close(session);

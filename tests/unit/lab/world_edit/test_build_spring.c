@@ -32,7 +32,7 @@ static void assert_script_has_no_warning(const char *script)
 /* Neither the commands of the plans nor the saved file may cause a warning. */
 static void assert_no_warning(struct session *session)
 {
-    char *file = recipe_write(session, 0, true);
+    char *file = world_writer_write(session, 0, true);
     assert_null(strstr(file, "unset"));
     assert_script_has_no_warning(file);
     assert_script_has_no_warning(story);

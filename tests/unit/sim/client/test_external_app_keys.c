@@ -13,13 +13,15 @@
 static const char *keys_of(struct world *world)
 {
     static const char letters[] = {
-        [GUEST_KEY_SAFE] = '+',    [GUEST_KEY_AT_RISK] = '?', [GUEST_KEY_OLD] = '~',
-        [GUEST_KEY_GONE] = 'x',    [GUEST_KEY_WAS] = '<',     [GUEST_KEY_BACK] = '!',
-        [GUEST_KEY_UNDELETE] = '.'};
+        [EXTERNAL_APP_KEY_SAFE] = '+',    [EXTERNAL_APP_KEY_AT_RISK] = '?',
+        [EXTERNAL_APP_KEY_OLD] = '~',     [EXTERNAL_APP_KEY_GONE] = 'x',
+        [EXTERNAL_APP_KEY_WAS] = '<',     [EXTERNAL_APP_KEY_BACK] = '!',
+        [EXTERNAL_APP_KEY_UNDELETE] = '.'};
     static char said[2000];
-    struct guest_key keys[KEYS];
+    struct external_app_key keys[KEYS];
     struct text text = TEXT(said);
-    struct guest_key_counts counts = guest_keys(world, component_find(world, "app"), keys, KEYS);
+    struct external_app_key_counts counts =
+        external_app_keys(world, component_find(world, "app"), keys, KEYS);
     text_clear(&text);
     text_add(&text, "");
     for (uint32_t i = 0; i < counts.all + counts.back + counts.undelete; i++) {
@@ -42,11 +44,11 @@ static void assert_keys(struct world *world, const char *when, const char *expec
  * deleted. */
 static char found(struct world *world, const char *name)
 {
-    static struct guest_key writes[2000];
+    static struct external_app_key writes[2000];
     uint32_t app = component_find(world, "app");
     uint64_t down_ns = ledger_fault_ns(world, app);
     uint64_t fault_ns = down_ns != 0 ? down_ns : world->now_ns;
-    uint32_t count = guest_writes(world, app, fault_ns, writes, 2000);
+    uint32_t count = external_app_writes(world, app, fault_ns, writes, 2000);
     for (uint32_t i = 0; i < count; i++) {
         char key[40];
         struct text text = TEXT(key);
@@ -212,17 +214,17 @@ static void an_expired_key_may_come_back(void **unused)
 static const char *losses_of(struct world *world, uint64_t since_ns)
 {
     static char said[2000];
-    struct guest_key keys[KEYS];
+    struct external_app_key keys[KEYS];
     struct text text = TEXT(said);
-    struct guest_key_counts counts =
-        guest_keys_since(world, component_find(world, "app"), since_ns, keys, KEYS);
+    struct external_app_key_counts counts =
+        external_app_keys_since(world, component_find(world, "app"), since_ns, keys, KEYS);
     text_clear(&text);
     for (uint32_t i = 0; i < counts.lost + counts.back; i++) {
         text_add(&text, i == 0 ? "" : ", ");
         store_key_name(&text, world, keys[i].key);
-        text_add(&text, keys[i].state == GUEST_KEY_GONE  ? " x"
-                        : keys[i].state == GUEST_KEY_WAS ? " <"
-                                                         : " !");
+        text_add(&text, keys[i].state == EXTERNAL_APP_KEY_GONE  ? " x"
+                        : keys[i].state == EXTERNAL_APP_KEY_WAS ? " <"
+                                                                : " !");
     }
     return said;
 }
@@ -278,10 +280,10 @@ static void a_loss_by_a_failover_stays(void **unused)
 
 /* --- connections --- */
 
-static enum guest_deaf deaf(struct world *world, uint32_t number)
+static enum external_app_deaf deaf(struct world *world, uint32_t number)
 {
     uint32_t to;
-    return guest_deaf(world, component_find(world, "app"), number, &to);
+    return external_app_deaf(world, component_find(world, "app"), number, &to);
 }
 
 static void only_a_probe_tells_a_listener(void **unused)
@@ -299,7 +301,8 @@ static void only_a_probe_tells_a_listener(void **unused)
     assert_int_equal(deaf(world, 1), DEAF_LISTENS);
     assert_int_equal(deaf(world, 2), DEAF_WAITS);
     assert_int_equal(deaf(world, 3), DEAF_IDLE);
-    assert_true(world_input(world, &(struct guest_input){.kind = GUEST_PROBES, .number = 1}));
+    assert_true(
+        world_input(world, &(struct external_app_input){.kind = EXTERNAL_APP_PROBES, .number = 1}));
     run_more_ms(world, 10);
     assert_true(guest_heard[1].closed);
     assert_false(guest_heard[2].closed);

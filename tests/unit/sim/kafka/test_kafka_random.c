@@ -151,13 +151,13 @@ static void mend(struct world *world)
 static void copies_agree(struct world *world, uint64_t seed)
 {
     uint32_t k1 = component_find(world, "k1");
-    for (uint32_t place = 0; place < log_of(world, k1)->replicas.count; place++) {
-        uint32_t leader = log_leader_of(world, k1, place);
+    for (uint32_t place = 0; place < kafka_broker_of(world, k1)->replicas.count; place++) {
+        uint32_t leader = kafka_broker_leader_of(world, k1, place);
         if (leader == 0)
             fail_msg("seed %u: nobody leads partition %u", (unsigned)seed, place);
-        const struct replica *r = replica_at(world, log_of(world, leader), place);
-        for (uint32_t i = 0; (i = log_next(world, k1, i)) != 0;) {
-            const struct replica *other = replica_at(world, log_of(world, i), place);
+        const struct replica *r = replica_at(world, kafka_broker_of(world, leader), place);
+        for (uint32_t i = 0; (i = kafka_broker_next(world, k1, i)) != 0;) {
+            const struct replica *other = replica_at(world, kafka_broker_of(world, i), place);
             if (other->role != REPLICA_FOLLOWS)
                 continue;
             if (other->leader != leader || replica_end(other) != replica_end(r))
@@ -176,8 +176,8 @@ static void copies_count(struct world *world, uint64_t seed)
     uint32_t(*counted)[2] = calloc(world->writes + 1, sizeof *counted), away;
     assert_non_null(counted);
     for (uint32_t i = 0; (i = component_next(world, i, KIND_KAFKA)) != 0;)
-        for (uint32_t place = 1; place < log_of(world, i)->replicas.count; place++) {
-            const struct replica *r = replica_at(world, log_of(world, i), place);
+        for (uint32_t place = 1; place < kafka_broker_of(world, i)->replicas.count; place++) {
+            const struct replica *r = replica_at(world, kafka_broker_of(world, i), place);
             for (uint64_t at = r->start; at < replica_end(r); at++) {
                 uint32_t write = log_record(world, replica_record(world, r, at))->write;
                 counted[write][0]++;
@@ -185,7 +185,7 @@ static void copies_count(struct world *world, uint64_t seed)
             }
         }
     for (uint64_t write = 1; write <= world->writes; write++) {
-        uint32_t copies = track_copies(world, write, &away);
+        uint32_t copies = message_tracking_copies(world, write, &away);
         if (copies < counted[write][0] || copies > counted[write][0] + 1 ||
             away != counted[write][1])
             fail_msg("seed %u: #%u is in %u logs, %u of them away; the ledger says %u and %u",

@@ -34,7 +34,7 @@ static void limit(uint32_t machine, uint64_t bandwidth, uint64_t baseline, uint6
     parameter_put(world, machine, MACHINE_BANDWIDTH, bandwidth);
     parameter_put(world, machine, MACHINE_BASELINE_BANDWIDTH, baseline);
     parameter_put(world, machine, MACHINE_NETWORK_CREDIT, credit_bytes);
-    card_changed(world, machine);
+    network_card_changed(world, machine);
 }
 
 /* When a packet that leaves now arrives, without the latency; 0 when it is lost. */
@@ -56,8 +56,8 @@ static void test_shared(void **state)
     assert_int_equal(sent(b, c, PACKET_BYTES), 12 * US_NS);
     assert_int_equal(sent(a, a, PACKET_BYTES) + LATENCY_NS, LOOPBACK_LATENCY_NS);
     const struct machine_state *machine = component_state(world, a);
-    assert_int_equal(machine->card.traffic[CARD_OUT].packets, 3);
-    assert_int_equal(machine->card.traffic[CARD_OUT].bytes, 3 * PACKET_BYTES);
+    assert_int_equal(machine->card.traffic[NETWORK_CARD_OUT].packets, 3);
+    assert_int_equal(machine->card.traffic[NETWORK_CARD_OUT].bytes, 3 * PACKET_BYTES);
 }
 
 /* The slower of card and link decides; times do not add up. */
@@ -87,9 +87,9 @@ static void test_queue(void **state)
         left += sent(a, b, PACKET_BYTES) != 0;
     assert_int_equal(left, 11);
     const struct machine_state *machine = component_state(world, a);
-    assert_int_equal(machine->card.traffic[CARD_OUT].dropped, 19);
+    assert_int_equal(machine->card.traffic[NETWORK_CARD_OUT].dropped, 19);
     assert_int_equal(way_at(world, way_find(world, a, b))->dropped, 19);
-    assert_int_equal(card_use(world, a, CARD_OUT).delayed, 29);
+    assert_int_equal(network_card_use(world, a, NETWORK_CARD_OUT).delayed, 29);
 }
 
 /* Sends all the time for a second; returns the bytes. */
@@ -108,20 +108,23 @@ static void test_credit(void **state)
 {
     (void)state;
     limit(a, 100 * MBIT, 10 * MBIT, 500000);
-    assert_int_equal(card_use(world, a, CARD_OUT).credit, 500000);
+    assert_int_equal(network_card_use(world, a, NETWORK_CARD_OUT).credit, 500000);
     assert_in_range(flood(), 1750000 - 2 * PACKET_BYTES, 1750000 + 2 * PACKET_BYTES);
-    assert_in_range(card_use(world, a, CARD_OUT).credit, 0, PACKET_BYTES);
-    assert_in_range(card_use(world, a, CARD_OUT).busy, 99 * PERCENT_ONE, 100 * PERCENT_ONE);
+    assert_in_range(network_card_use(world, a, NETWORK_CARD_OUT).credit, 0, PACKET_BYTES);
+    assert_in_range(network_card_use(world, a, NETWORK_CARD_OUT).busy, 99 * PERCENT_ONE,
+                    100 * PERCENT_ONE);
     assert_in_range(flood(), 1250000 - 2 * PACKET_BYTES, 1250000 + 2 * PACKET_BYTES);
     world->now_ns += 200 * MS_NS;
-    assert_in_range(card_use(world, a, CARD_OUT).credit, 250000, 250000 + PACKET_BYTES);
+    assert_in_range(network_card_use(world, a, NETWORK_CARD_OUT).credit, 250000,
+                    250000 + PACKET_BYTES);
     world->now_ns += 300 * MS_NS;
-    assert_int_equal(card_use(world, a, CARD_OUT).credit, 500000);
-    assert_in_range(card_use(world, a, CARD_OUT).busy, 49 * PERCENT_ONE, 51 * PERCENT_ONE);
+    assert_int_equal(network_card_use(world, a, NETWORK_CARD_OUT).credit, 500000);
+    assert_in_range(network_card_use(world, a, NETWORK_CARD_OUT).busy, 49 * PERCENT_ONE,
+                    51 * PERCENT_ONE);
     /* What is left stays when the machine is changed; with more credit a full one is full. */
     limit(a, 100 * MBIT, 20 * MBIT, 900000);
-    assert_int_equal(card_use(world, a, CARD_OUT).credit, 900000);
-    assert_int_equal(card_use(world, a, CARD_IN).credit, 900000);
+    assert_int_equal(network_card_use(world, a, NETWORK_CARD_OUT).credit, 900000);
+    assert_int_equal(network_card_use(world, a, NETWORK_CARD_IN).credit, 900000);
 }
 
 /* Two senders with random latency and size: the receiver gets no more than its card takes, both
@@ -143,8 +146,8 @@ static void receives(uint64_t seed)
     for (unsigned i = 0; i < 2; i++)
         for (unsigned n = 0; n < 30; n++)
             assert_true(tcp_send(world, ends[i], clients[i], &(struct message){.bytes = 20000}));
-    const struct card_traffic *in =
-        &((struct machine_state *)component_state(world, a))->card.traffic[CARD_IN];
+    const struct network_card_traffic *in =
+        &((struct machine_state *)component_state(world, a))->card.traffic[NETWORK_CARD_IN];
     uint64_t before = in->bytes, began_ns = world->now_ns;
     while (peers[server].received < 60) {
         net_run(world, world->now_ns + 20 * MS_NS);
@@ -154,7 +157,7 @@ static void receives(uint64_t seed)
     }
     /* 1.2 MB, their headers, and less than a tenth of the time unused. */
     assert_true((world->now_ns - began_ns) * bandwidth / 8 / SECOND_NS < 1500000 + bandwidth / 80);
-    assert_true(card_use(world, a, CARD_IN).delayed > 0);
+    assert_true(network_card_use(world, a, NETWORK_CARD_IN).delayed > 0);
 }
 
 static void test_receiver(void **state)

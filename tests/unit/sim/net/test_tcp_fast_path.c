@@ -144,7 +144,7 @@ static void step_machine(uint32_t machine)
         tcp_process_resumed(world, server);
     } else if (what == 2 && machine == machines[0]) {
         parameter_put(world, machine, MACHINE_BANDWIDTH, 5000000 + below(100000000));
-        card_changed(world, machine);
+        network_card_changed(world, machine);
     } else {
         parameter_put(world, machine, MACHINE_TCP_RMEM, 4096 + below(1000000));
         parameter_put(world, machine, MACHINE_TCP_WMEM, 4096 + below(1000000));

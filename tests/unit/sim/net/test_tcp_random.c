@@ -185,7 +185,7 @@ static void set_card(uint32_t machine, uint64_t bandwidth)
     parameter_put(world, machine, MACHINE_BASELINE_BANDWIDTH, bursts ? bandwidth / 5 : 0);
     parameter_put(world, machine, MACHINE_NETWORK_CREDIT, stream_below(&dice, 100000));
     parameter_put(world, machine, MACHINE_NETWORK_QUEUE, 3 + stream_below(&dice, 30));
-    card_changed(world, machine);
+    network_card_changed(world, machine);
 }
 
 static void step_link(void)

@@ -286,7 +286,8 @@ static void who_goes_leaves_nothing_behind(void **unused)
     waits(world, 1, "BLPOP a b 0");
     waits(world, 2, "BLPOP a 0");
     waits(world, 3, "BLPOP b 0");
-    assert_true(world_input(world, &(struct guest_input){.kind = GUEST_LEAVES, .number = 1}));
+    assert_true(
+        world_input(world, &(struct external_app_input){.kind = EXTERNAL_APP_LEAVES, .number = 1}));
     run_more_ms(world, 3);
     assert_int_equal(waiting_count(world), 2);
     gets(world, 4, "RPUSH a 1", ":1\r\n");

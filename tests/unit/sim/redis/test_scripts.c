@@ -34,7 +34,7 @@ static void has(const char *said, const char *part)
 
 static void connect_again(struct world *world, uint32_t number)
 {
-    world_input(world, &(struct guest_input){.kind = GUEST_CLOSES, .number = number});
+    world_input(world, &(struct external_app_input){.kind = EXTERNAL_APP_CLOSES, .number = number});
     guest_heard[number].open = false;
 }
 

@@ -94,12 +94,12 @@ static void addresses_lead_to_served_ports(void **unused)
     struct world *world = guest_world("save= repl-diskless-sync-delay=0");
     plain_say(world, "machine redis-2");
     plain_say(world, "add store copy on redis-2 replicaof=cache save=");
-    world_input(world, &(struct guest_input){.kind = GUEST_SERVES,
-                                             .to = component_find(world, "copy"),
-                                             .port = 16380});
-    world_input(world, &(struct guest_input){.kind = GUEST_SERVES,
-                                             .to = component_find(world, "cache"),
-                                             .port = 16379});
+    world_input(world, &(struct external_app_input){.kind = EXTERNAL_APP_SERVES,
+                                                    .to = component_find(world, "copy"),
+                                                    .port = 16380});
+    world_input(world, &(struct external_app_input){.kind = EXTERNAL_APP_SERVES,
+                                                    .to = component_find(world, "cache"),
+                                                    .port = 16379});
     run_more_ms(world, 3000);
     assert_non_null(strstr(says(world, 1, "ROLE"), "*3\r\n$9\r\n127.0.0.1\r\n$5\r\n16380\r\n"));
     assert_non_null(strstr(says(world, 1, "INFO replication"), "slave0:ip=127.0.0.1,port=16380,"));
@@ -120,8 +120,9 @@ static void a_connection_reads_from_a_replica_when_it_says_so(void **unused)
     (void)unused;
     struct world *world = cluster_world(1, "");
     guest_joins(world);
-    world_input(world, &(struct guest_input){
-                           .kind = GUEST_SERVES, .to = component_find(world, "n3"), .port = 16381});
+    world_input(world, &(struct external_app_input){.kind = EXTERNAL_APP_SERVES,
+                                                    .to = component_find(world, "n3"),
+                                                    .port = 16381});
     guest_connects(world, 1, "n3");
     guest_connects(world, 2, "n6");
     guest_connects(world, 3, "n6");

@@ -116,7 +116,7 @@ static void assert_presses_nothing(struct lab *lab)
 {
     const struct screen *screen = lab->model.screen;
     uint64_t before_ns = now_ns(lab);
-    assert_null(chat_step_reader(&lab->model));
+    assert_null(paste_preview_reader(&lab->model));
     paste(lab, "[민수] [오후 3:40] q\n2\n \n\t9\033[B\n");
     assert_true(lab->model.screen == screen && lab->model.asking == FIELD_NONE);
     assert_true(!lab->model.quit && !drive_moving(&lab->model.drive) && now_ns(lab) == before_ns);

@@ -105,7 +105,7 @@ static void assert_picture_agrees_with_explanation(struct lab *lab)
     }
 }
 
-static void check_guess(struct lab *lab, struct sketch *guessed)
+static void check_guess(struct lab *lab, struct offscreen *guessed)
 {
     assert_lesson_numbers_agree(lab);
     run_to(lab, lab->model.drive.halt_ns / 2 / MS_NS);
@@ -113,9 +113,9 @@ static void check_guess(struct lab *lab, struct sketch *guessed)
     sketch_take(guessed, lab);
 }
 
-static void check_result(struct lab *lab, const struct sketch *guessed)
+static void check_result(struct lab *lab, const struct offscreen *guessed)
 {
-    static struct sketch explained;
+    static struct offscreen explained;
     const struct flow *flow = flow_of(&lab->model);
     assert_lesson_numbers_agree(lab);
     sizes_check(lab, why_check);
@@ -123,13 +123,13 @@ static void check_result(struct lab *lab, const struct sketch *guessed)
     /* The delays of `view: waits` are the answer, so its Guess has other boxes. */
     if (current_stage(lab)->picture != &picture_waits && has_moved_box(guessed, &explained))
         fail_msg("%s, act %u: a box has moved since Guess", flow->lesson->id, flow->act + 1);
-    sketch_release(&explained);
+    offscreen_release(&explained);
 }
 
 /* Plays the open act from Guess to Why, and appends its result to `description`. */
 static void check_act(struct text *description, struct lab *lab)
 {
-    static struct sketch guessed;
+    static struct offscreen guessed;
     const struct flow *flow = flow_of(&lab->model);
     const bool has_picture = flow->lesson->number <= LAST_PICTURE;
     if (has_picture)
@@ -144,7 +144,7 @@ static void check_act(struct text *description, struct lab *lab)
     describe_result(description, lab);
     if (has_picture)
         check_result(lab, &guessed);
-    sketch_release(&guessed);
+    offscreen_release(&guessed);
 
     press(lab, KEY_CODE_ENTER);
     pass_all(lab);
