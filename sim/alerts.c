@@ -1,4 +1,4 @@
-/* The verbs of alerts: alert silence. */
+/* Implements the `alert` and `silence` commands. */
 #include <string.h>
 
 #include "sim/engine/need.h"
@@ -8,7 +8,8 @@
 #define EXPR       "expr="
 #define EXPR_BYTES (sizeof EXPR - 1)
 
-/* The same command with its expression as a pair: alert NAME expr=EXPR for=... */
+/* Copies the command and turns its expression into a key=value pair: alert NAME expr=EXPR
+ * for=... Returns false if the result does not fit. */
 static bool with_pair(const struct command *command, struct command *pairs)
 {
     memset(pairs, 0, sizeof *pairs);
@@ -36,7 +37,7 @@ bool act_alert(struct world *world, const struct command *command, struct text *
     (void)answer;
     if (!need_count(command, 3, COMMAND_WORDS, usage, error))
         return false;
-    for (uint16_t i = 3; i < command->count; i++) { /* an expression without quotes */
+    for (uint16_t i = 3; i < command->count; i++) { /* Rejects an unquoted expression. */
         const char *word = command_word(command, i);
         if (strchr(word, '=') == NULL || word[0] == '=')
             return error_set(error, ERROR_EXTRA_WORD, i, word, usage);

@@ -1,4 +1,4 @@
-/* The verb `cluster create`: its names. */
+/* Implements `cluster create`, which forms a Redis Cluster from the named servers. */
 #include <string.h>
 
 #include "sim/engine/need.h"
@@ -7,7 +7,8 @@
 
 static const char usage[] = "cluster create A,B,C [replicas=D,E,F]";
 
-/* The stores that a list names; false with the error. */
+/* Appends the Redis servers in a list of names to `stores`. Returns false and sets the error if
+ * a name is invalid or there are too many. */
 static bool stores_read(struct world *world, const char *names, uint16_t word, uint32_t *stores,
                         unsigned *count, struct error *error)
 {

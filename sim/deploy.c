@@ -1,4 +1,4 @@
-/* The verbs that replace a server's copies: deploy rollback. */
+/* Implements the `deploy` and `rollback` commands, which replace a server's instances. */
 #include <string.h>
 
 #include "sim/engine/need.h"
@@ -6,7 +6,7 @@
 #include "sim/pairs.h"
 #include "sim/parts.h"
 
-#define NOT_GIVEN (UINT64_MAX - 1) /* UINT64_MAX is tolerationSeconds=forever */
+#define NOT_GIVEN (UINT64_MAX - 1) /* UINT64_MAX itself means tolerationSeconds=forever. */
 #define TIME(name)                                                                                 \
     {                                                                                              \
         name, UNIT_SECONDS, 0, 3600 * SECOND_NS, NULL, NULL, true, NULL, NULL                      \
@@ -46,7 +46,8 @@ static struct fleet *need_fleet(struct world *world, const struct command *comma
     return fleet;
 }
 
-/* Which setting of the rollout a word gives; FLEET_SETTINGS: none. */
+/* Returns the rollout setting that a key=value argument names, or FLEET_SETTINGS if it names
+ * none. */
 static unsigned setting_of(const char *words)
 {
     char key[64];
@@ -75,7 +76,8 @@ static bool setting_read(struct world *world, const struct command *command, uns
     return true;
 }
 
-/* The new settings are those of a process that has not started yet. */
+/* Validates the new settings as if the process had not started yet, because they apply to new
+ * instances. */
 static bool version_check(struct world *world, uint32_t id, ref base, const struct command *command,
                           const struct pairs *pairs, struct error *error)
 {
@@ -90,7 +92,7 @@ static bool version_check(struct world *world, uint32_t id, ref base, const stru
     return good;
 }
 
-/* Settings that are not given are NOT_GIVEN. */
+/* Parses the arguments of `deploy`. Rollout settings that are omitted are set to NOT_GIVEN. */
 static bool deploy_read(struct world *world, const struct command *command,
                         const struct fleet *fleet, uint64_t *given, struct pairs *pairs,
                         struct error *error)

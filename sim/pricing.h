@@ -1,4 +1,7 @@
-/* The source of the metric world.cost. Prices are in a file, which only the program can read. */
+/*
+ * The hook that supplies the metric world.cost. Prices are in a file, which the program can read
+ * but the simulator cannot.
+ */
 #ifndef SIM_PRICING_H
 #define SIM_PRICING_H
 

@@ -1,14 +1,15 @@
-/* Who gets an answer from a part, and what a client program says when there is none. */
+/* Determines whether a component is reachable, and formats the client's error if it is not. */
 #include "sim/reachability.h"
 
 #include "sim/net/link.h"
 #include "sim/net/way.h"
 
-#define NO_ROUTE_NS  (3 * SECOND_NS)   /* a router asks three times who has the address */
-#define TIMED_OUT_NS (127 * SECOND_NS) /* connect(2): tcp_syn_retries 6 */
+#define NO_ROUTE_NS  (3 * SECOND_NS)   /* A router tries three times to resolve the address. */
+#define TIMED_OUT_NS (127 * SECOND_NS) /* connect(2) with tcp_syn_retries=6 */
 #define SSH_PORT     22u
 
-/* From all others, one way at least: a connection needs both. */
+/* Returns whether the path to every other machine is cut in at least one direction. A connection
+ * needs both directions. */
 static bool is_cut_off(const struct world *world, uint32_t machine)
 {
     bool others = false;

@@ -1,8 +1,9 @@
 /*
- * Who gets an answer from a part, and what a client program says when there is none.
+ * Determines whether a component is reachable, and which error a command-line client prints if it
+ * is not.
  *
- * Who asks here sits at a desk, outside all machines of the world: a machine is out of reach when
- * it has no power, or when it is cut off from all others.
+ * The client is assumed to run outside all simulated machines. A machine is unreachable if it is
+ * powered off or partitioned from all other machines.
  */
 #ifndef SIM_REACHABILITY_H
 #define SIM_REACHABILITY_H
@@ -11,22 +12,24 @@
 
 enum reachability_end {
     REACHABILITY_ANSWERS,
-    REACHABILITY_NO_ROUTE, /* its machine has no power: the last router says that nobody is there */
-    REACHABILITY_TIMED_OUT, /* what is sent to its machine is dropped on the way */
-    REACHABILITY_REFUSED,   /* the machine is there, the process is not */
-    REACHABILITY_SILENT     /* the process is paused: its kernel takes the connection, and no answer
-                               comes */
+    /* The machine is powered off, so the last router reports the host as unreachable. */
+    REACHABILITY_NO_ROUTE,
+    REACHABILITY_TIMED_OUT, /* The network drops packets sent to the machine. */
+    REACHABILITY_REFUSED,   /* The machine is up, but the process is not. */
+    /* The process is paused. Its kernel accepts the connection, but no response follows. */
+    REACHABILITY_SILENT
 };
 
 struct reachability {
     enum reachability_end end;
-    uint64_t waits_ns; /* until the client program says so; TIME_NEVER: it waits for ever */
+    uint64_t waits_ns; /* time until the client reports the error, or TIME_NEVER if it hangs */
 };
 
 struct reachability world_reach(const struct world *world, uint32_t id);
 
-/* The program's own words, e.g. of redis-cli: "Could not connect to Redis at redis-1:6379: No route
- * to host".  Nothing for REACHABILITY_ANSWERS and REACHABILITY_SILENT: the program says nothing. */
+/* Appends the error as the real client prints it. For example, redis-cli prints "Could not
+ * connect to Redis at redis-1:6379: No route to host". Appends nothing for REACHABILITY_ANSWERS
+ * and REACHABILITY_SILENT. */
 void reachability_add(struct text *text, const struct world *world, uint32_t id,
                       enum reachability_end end);
 

@@ -1,4 +1,4 @@
-/* The verbs of routes: route, edit and break. */
+/* Implements the commands that define and change routes: `route`, `edit` and `break`. */
 #include "sim/engine/need.h"
 #include "sim/ledger/anomalies.h"
 #include "sim/parts.h"

@@ -1,5 +1,7 @@
-/* The walls of all kinds, and the table of `report walls`.  A server keeps more about its own:
- * sim/server/walls.c. */
+/*
+ * Collects resource usage and limits for all kinds of components, and prints the table of `report
+ * walls`. Servers track their own limits in more detail (see server_walls_of).
+ */
 #include "sim/saturation.h"
 
 #include <string.h>
@@ -18,11 +20,11 @@
 #define ALL  (100 * PERCENT_ONE)
 #define NONE UINT64_MAX
 
-/* A wall that a kind's metrics and one of its parameters tell all about. */
+/* Resources that are fully described by a kind's metrics and one of its parameters. */
 static const struct row {
-    enum kind_id kind; /* of databases: KIND_POSTGRES */
+    enum kind_id kind; /* KIND_POSTGRES represents all databases. */
     const char *used;
-    const char *setting; /* its limit, unless `used` is a share of time */
+    const char *setting; /* the limit, unless the `used` metric is a percentage */
     const char *waiting, *refused;
     const char *words[LANGUAGES];
 } rows[] = {
@@ -105,7 +107,7 @@ static void table_take(struct list *list)
                              : parameter_by_name(list->world, list->id, row->setting);
         bool is_replaced = kind == KIND_WORKER && strcmp(row->setting, "threads") == 0 &&
                            parameter_by_name(list->world, list->id, "concurrency") != 0;
-        if (limit == 0 || is_replaced) /* 0: none is set */
+        if (limit == 0 || is_replaced) /* A limit of 0 means that none is set. */
             continue;
         struct wall_sight *sight =
             add(list, (struct wall_sight){.words = row->words,
@@ -201,7 +203,7 @@ static void workers_take(struct list *list)
 static void accept_queue_take(struct list *list)
 {
     static const char *const words[] = {"accept queue", "accept 큐"};
-    if (tcp_listening(list->world, list->id)) /* one more than the backlog fits */
+    if (tcp_listening(list->world, list->id)) /* The queue holds backlog + 1 connections. */
         add(list, (struct wall_sight){.words = words,
                                       .setting = "acceptCount",
                                       .used = tcp_accept_queue(list->world, list->id),
@@ -297,7 +299,7 @@ unsigned walls_of_part(const struct world *world, uint32_t id,
     return list.count;
 }
 
-/* --- the table -------------------------------------------------------------------------------- */
+/* --- The report table ------------------------------------------------------------------------- */
 
 static void append_limit(struct text_table *table, const struct wall_sight *sight)
 {

@@ -1,19 +1,23 @@
-/* All that can end a system's growth, of every kind: what is used of it now (`report walls`). */
+/*
+ * Reports the current usage of every limited resource that can become a bottleneck, for all kinds
+ * of components (`report walls`).
+ */
 #ifndef SIM_SATURATION_H
 #define SIM_SATURATION_H
 
 #include "sim/engine/world.h"
 
-/* One thing of which a part has only so much. */
+/* The usage of one limited resource of a component. */
 struct wall_sight {
-    const char *const *words; /* what it is, in each language */
-    const char *setting;      /* the parameter that gives more of it, or one of the words below */
-    const char *of;           /* the part that it leads to, or "" */
-    uint64_t used, limit;     /* UINT64_MAX: it has no limit */
+    const char *const *words; /* the resource's label in each language */
+    /* the parameter that raises the limit, or one of the WALL_* strings below */
+    const char *setting;
+    const char *of;       /* the name of a pool's target, or "" */
+    uint64_t used, limit; /* The limit is UINT64_MAX if there is none. */
     uint32_t unit;
     bool full;
-    uint64_t waiting; /* for it, now */
-    uint64_t refused; /* for lack of it, so far */
+    uint64_t waiting; /* number currently waiting for the resource */
+    uint64_t refused; /* total failures caused by the limit */
 };
 
 #define WALL_ONE_CORE   "one core"
@@ -23,7 +27,8 @@ struct wall_sight {
 
 #define WALL_SIGHTS_MOST 64
 
-/* Of a part or a machine; returns how many.  Those of a server's own table have no words. */
+/* Fills in the resources of a component or machine and returns their number. Entries that come
+ * from a server's own table (server_walls_of) have no label. */
 unsigned walls_of_part(const struct world *world, uint32_t id,
                        struct wall_sight sights[WALL_SIGHTS_MOST]);
 

@@ -1,4 +1,4 @@
-/* What a person sees of a balancer's servers. */
+/* Builds the snapshot of a load balancer's backends for display. */
 #include "sim/balancer/backend_view.h"
 
 #include "sim/balancer/balancer_state.h"
@@ -6,7 +6,7 @@
 static void connecting_count(const struct world *world, const struct balancer *b, uint32_t place,
                              struct backend_view *view)
 {
-    uint32_t left = b->backends[place].current; /* each that connects is among them */
+    uint32_t left = b->backends[place].current; /* This count includes pending connects. */
     for (uint32_t i = 1; left != 0 && i <= b->backs.used; i++) {
         const struct back *back = back_at(world, b, i);
         if (back->state != BACK_CONNECTS || back->server != place + 1)

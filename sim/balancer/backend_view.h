@@ -1,18 +1,21 @@
-/* A balancer's servers for who looks at the world: how their checks go, and who waits for them. */
+/*
+ * A read-only snapshot of a load balancer's backends: their health checks and the requests that are
+ * waiting to connect.
+ */
 #ifndef SIM_BALANCER_BACKEND_VIEW_H
 #define SIM_BALANCER_BACKEND_VIEW_H
 
 #include "sim/engine/world.h"
 
 struct backend_view {
-    uint32_t balancer, server; /* components */
-    bool up;                   /* as the balancer believes */
-    bool silent;               /* the last check ended by its timeout */
-    uint32_t against;          /* checks in a row that say otherwise than `up` */
-    uint32_t connecting;       /* requests that wait for a connection to it ... */
-    uint64_t connects_ns;      /* ... the first of them for so long */
-    uint64_t checks_ns;        /* a check is under way for so long; 0: none is */
-    uint64_t changed_ns;       /* when it was taken out, or in */
+    uint32_t balancer, server; /* component IDs */
+    bool up;                   /* the health as the balancer sees it */
+    bool silent;               /* The last health check timed out. */
+    uint32_t against;          /* consecutive checks that contradict `up` */
+    uint32_t connecting;       /* requests that are waiting for a connection */
+    uint64_t connects_ns;      /* how long the oldest of them has waited */
+    uint64_t checks_ns;        /* age of the check in progress, or 0 if there is none */
+    uint64_t changed_ns;       /* when it was last marked up or down */
 };
 
 /* Returns how many rows were filled. */

@@ -1,4 +1,4 @@
-/* What HAProxy 2.6 writes to its log when a server goes or comes. */
+/* Writes the log lines that HAProxy 2.6 prints when a backend server changes state. */
 #include "sim/balancer/balancer_state.h"
 
 static const char *reason_of(enum check_status status)

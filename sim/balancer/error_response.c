@@ -1,4 +1,7 @@
-/* How a request ends without a server's answer: the balancer's own page, or a closed connection. */
+/*
+ * Ends a request that got no response from a backend, either with the balancer's own error page or
+ * by closing the connection.
+ */
 #include "sim/balancer/balancer_state.h"
 
 void front_close(struct world *world, uint32_t id, uint32_t front)
@@ -48,19 +51,21 @@ void front_answer(struct world *world, uint32_t id, uint32_t front, uint32_t sta
     front_drop(world, id, front);
 }
 
-/* HAProxy closes behind its own answers. */
+/* HAProxy closes the connection after a response that it generates itself. */
 void front_fail(struct world *world, uint32_t id, uint32_t front, uint32_t status)
 {
     front_answer(world, id, front, status, true);
 }
 
-/* The client of a connection that was reused is not told: it has to ask again by itself, as with a
- * server that closes an idle connection (HAProxy http_wait_for_response, abort_keep_alive). */
+/* Handles a broken backend connection. If that connection was reused, the client's connection is
+ * closed without a response, so the client must retry as it would when a server closes an idle
+ * connection (HAProxy http_wait_for_response, abort_keep_alive). */
 void front_broken(struct world *world, uint32_t id, uint32_t front, bool reused)
 {
     struct front *f = front_at(world, balancer_of(world, id), front);
     if (balancer_of(world, id)->nginx.next != 0 && f->state == FRONT_ASKED) {
-        /* shutdown-sessions leaves the connection open, and a retry must not have two. */
+        /* shutdown-sessions leaves the backend connection open. Drop it, so that a retry does
+         * not end up with two. */
         const uint32_t back = f->back;
         f->back = 0;
         if (back != 0)

@@ -26,7 +26,7 @@ static bool nginx_may_pick(const struct world *world, uint32_t id, const struct 
            !has_refused(front, index);
 }
 
-/* A retry comes to the same server again: hash-type map-based avoids none (HAProxy
+/* A retry goes to the same server, because hash-type map-based cannot exclude one (HAProxy
  * map_get_server_hash). */
 COLD uint32_t pick_source(const struct world *world, uint32_t id, uint64_t address)
 {
@@ -45,8 +45,9 @@ COLD uint32_t pick_source(const struct world *world, uint32_t id, uint64_t addre
     return 0;
 }
 
-/* The sum is that of nginx's ip_hash, over all four bytes: the machines here share the first three.
- * 0: it met none that could take the request. */
+/* Uses the formula of nginx's ip_hash, but over all four address bytes, because simulated
+ * machines share the first three. Returns 0 if no attempt found a backend that can take the
+ * request. */
 COLD uint32_t pick_hash(const struct world *world, uint32_t id, const struct front *front)
 {
     const struct balancer *b = balancer_of(world, id);
@@ -66,7 +67,7 @@ COLD uint32_t pick_hash(const struct world *world, uint32_t id, const struct fro
     return 0;
 }
 
-/* --- the ring --------------------------------------------------------------------------------- */
+/* --- The hash ring ---------------------------------------------------------------------------- */
 
 /* Bob Jenkins' public-domain integer hash, followed by the multiplier that HAProxy applies. */
 static uint32_t avalanche(uint32_t x)

@@ -1,10 +1,14 @@
-/* A balancer whose list names a server that has copies (sim/kubernetes). */
+/*
+ * Maintains the backends of a load balancer whose `to=` list names a server with several instances
+ * (sim/kubernetes).
+ */
 #include "sim/balancer/instances.h"
 
 #include "sim/balancer/balancer_state.h"
 #include "sim/kubernetes/fleet.h"
 
-/* Copies come and go: a place that nothing refers to any more is given again.  0: there is none. */
+/* Finds or adds the backend slot of an instance. Instances come and go, so slots that are no
+ * longer referenced are reused. Returns the index plus 1, or 0 if all slots are taken. */
 static uint32_t copy_place(struct world *world, uint32_t id, uint32_t component)
 {
     const struct balancer *b = balancer_of(world, id);
@@ -31,7 +35,8 @@ bool copies_are_named(const struct world *world, const char *list)
     return false;
 }
 
-/* A name stands for all its copies that are ready, each with the name's weight. */
+/* Each name in the list expands to all of its ready instances, and each instance gets that
+ * name's weight. */
 void copies_read(struct world *world, uint32_t id)
 {
     struct balancer *b = balancer_of(world, id);

@@ -1,4 +1,4 @@
-/* What instances.c and backends.c call of each other. */
+/* Functions shared by instances.c and backends.c. */
 #ifndef SIM_BALANCER_INSTANCES_H
 #define SIM_BALANCER_INSTANCES_H
 

@@ -1,25 +1,26 @@
 /*
- * limit_req and limit_conn: who is refused, and who waits.
+ * Implements nginx's limit_req and limit_conn, which reject or delay requests.
  *
- * limit_req is a leaky bucket in nginx's own whole numbers: thousandths of a request, and a clock
- * of milliseconds (ngx_http_limit_req_module; TRUTH cures.nginx.limit_req).  A refused request adds
- * nothing to it.  limit_conn is asked after it, so a request that waits is not under way yet.
+ * limit_req is a leaky bucket that uses nginx's integer arithmetic: thousandths of a request and a
+ * millisecond clock (ngx_http_limit_req_module; TRUTH cures.nginx.limit_req). A rejected request
+ * adds nothing to the bucket. limit_conn is checked afterwards, so a delayed request does not count
+ * as in progress yet.
  */
 #include "sim/balancer/balancer_state.h"
 
 #define PLACES_FIRST 16u
 
 struct limit_key {
-    uint64_t name;    /* 0: the place is free */
+    uint64_t name;    /* 0 marks a free slot. */
     uint64_t excess;  /* thousandths of a request */
-    uint64_t last_ms; /* when the last one passed */
+    uint64_t last_ms; /* when the last request was admitted */
     uint32_t under_way;
-    uint32_t seen; /* 1: limit_req has let one pass */
+    uint32_t seen; /* 1 once limit_req has admitted a request */
 };
 
-/* --- keys ------------------------------------------------------------------------------------- */
+/* --- The key table ---------------------------------------------------------------------------- */
 
-/* With one more request at this moment. */
+/* Returns the excess that the key would have if one more request arrived now. */
 static uint64_t excess_now(const struct world *world, const struct nginx *n,
                            const struct limit_key *key)
 {
@@ -30,14 +31,15 @@ static uint64_t excess_now(const struct world *world, const struct nginx *n,
     return excess > leaked ? excess - leaked : 0;
 }
 
-/* Else it is as good as one that never came. */
+/* A key with no excess and no request in progress is equivalent to a new key, so it can be
+ * dropped. */
 static bool key_matters(const struct world *world, const struct nginx *n,
                         const struct limit_key *key)
 {
     return key->under_way != 0 || excess_now(world, n, key) != 0;
 }
 
-/* Its place, or the free one where it belongs. */
+/* Returns the key's slot, or the free slot where it would be inserted. */
 static struct limit_key *key_place(const struct world *world, const struct nginx *n, uint64_t name)
 {
     struct limit_key *keys = arena_at(&world->region, n->keys);
@@ -53,7 +55,7 @@ static void keys_give(struct world *world, ref keys, uint32_t places)
         arena_give(&world->region, keys, (uint64_t)places * sizeof(struct limit_key));
 }
 
-/* A new table with those that matter, a quarter full at most. */
+/* Rebuilds the table with only the active keys, at a load factor of at most 25%. */
 static bool keys_renew(struct world *world, struct nginx *n)
 {
     const ref old = n->keys;
@@ -82,7 +84,7 @@ static uint64_t key_name(const struct front *f)
     return (f->flags & FRONT_OWN_KEY) != 0 ? f->address + 2 : 1;
 }
 
-/* NULL: the region is full, and the world stops. */
+/* Returns NULL if the region is full, in which case the simulation stops. */
 static struct limit_key *key_take(struct world *world, struct nginx *n, const struct front *f)
 {
     if (2 * n->key_count >= n->key_places && !keys_renew(world, n))
@@ -101,9 +103,9 @@ void limits_forget(struct world *world, uint32_t id)
         .rate_limited = n->rate_limited, .delayed = n->delayed, .dropped = n->dropped};
 }
 
-/* --- the two limits --------------------------------------------------------------------------- */
+/* --- limit_req and limit_conn ----------------------------------------------------------------- */
 
-/* `after` NULL: the line has no excess. */
+/* If `after` is NULL, the log line omits the excess. */
 static void limit_log(struct world *world, uint32_t id, const struct front *f, const char *what,
                       uint64_t excess, const char *after)
 {
@@ -145,7 +147,7 @@ static void limit_requests(struct world *world, uint32_t id, struct front *f)
     limit_log(world, id, f, "delaying request", excess, ",");
 }
 
-/* limit_conn, and a connection of the worker's for the way to the server. */
+/* Applies limit_conn, then reserves one of worker_connections for the upstream connection. */
 static void limit_connections(struct world *world, uint32_t id, struct front *f)
 {
     struct nginx *n = &balancer_of(world, id)->nginx;
@@ -194,7 +196,8 @@ bool limits_pass(struct world *world, uint32_t id, uint32_t front)
     uint32_t status = f->refusal;
     f->due_ns = 0;
     f->refusal = 0;
-    if (status != 0) /* nginx closes behind a 500 of its own, and not behind a 503 or a 429 */
+    /* nginx closes the connection after its own 500, but not after a 503 or 429. */
+    if (status != 0)
         front_answer(world, id, front, status, status == 500 || (f->flags & FRONT_LAST) != 0);
     return status == 0;
 }

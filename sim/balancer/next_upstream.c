@@ -1,9 +1,11 @@
 /*
- * proxy_next_upstream: when a request that failed goes to another server (TRUTH cures.nginx.*).
+ * Implements proxy_next_upstream, which retries a failed request on another server (TRUTH
+ * cures.nginx.*).
  *
- * No server is asked twice.  A POST that was sent goes nowhere else without non_idempotent: the
- * server may have done it.  Errors and time-outs always count for max_fails; a status only when it
- * is named, and 403 and 404 never.  The last server's answer is passed on as it is.
+ * No server is tried twice. A POST that was already sent is retried only with non_idempotent,
+ * because the server may have processed it. Errors and timeouts always count toward max_fails. An
+ * HTTP status counts only if the directive lists it, and 403 and 404 never count. The last server's
+ * response is forwarded unchanged.
  */
 #include "sim/balancer/balancer_state.h"
 
@@ -43,7 +45,8 @@ static bool is_allowed(const struct balancer *b, const struct front *f, uint32_t
     return (b->nginx.next & needed) == needed && (f->flags & FRONT_BEGUN) == 0;
 }
 
-/* Its server has had its try; true: there is another try, and a server that has had none. */
+/* Marks the current server as tried. If a retry and an untried server remain, uses up the retry
+ * and returns true. */
 static bool try_spend(const struct world *world, uint32_t id, struct front *f)
 {
     f->refused[(f->server - 1) / 64] |= UINT64_C(1) << (f->server - 1) % 64;
@@ -89,7 +92,8 @@ void next_after_failure(struct world *world, uint32_t id, uint32_t front, enum n
     bool late = how == FAILURE_UNREACHED || how == FAILURE_SILENT;
     bool sent = how == FAILURE_SILENT || how == FAILURE_CLOSED;
     bool allowed = is_allowed(b, f, late ? NEXT_TIMEOUT : NEXT_ERROR, sent);
-    if (allowed && reused) { /* an old connection says nothing of the server, and costs no try */
+    /* A failure on a reused connection does not count against the server or use up a retry. */
+    if (allowed && reused) {
         go_on(world, id, front);
         return;
     }

@@ -1,6 +1,6 @@
 /*
- * What a balancer can do of nginx 1.22: limit_req, limit_conn, worker_connections and
- * proxy_next_upstream.  All of it is off until a parameter asks for it.
+ * The nginx 1.22 features of the load balancer: limit_req, limit_conn, worker_connections and
+ * proxy_next_upstream. Each is off until its parameter is set.
  */
 #ifndef SIM_BALANCER_NGINX_H
 #define SIM_BALANCER_NGINX_H
@@ -8,18 +8,18 @@
 #include "sim/engine/row_list.h"
 #include "sim/engine/world.h"
 
-#define ONE_REQUEST 1000u /* nginx counts requests in thousandths */
+#define ONE_REQUEST 1000u /* nginx counts requests in thousandths. */
 
 struct limit_req {
-    uint64_t rate;  /* thousandths a second; 0: no limit */
-    uint64_t burst; /* thousandths */
-    uint64_t delay; /* so much excess passes without a wait */
-    char zone[32];  /* for the log; "": the balancer's name */
+    uint64_t rate;  /* thousandths of a request per second, or 0 for no limit */
+    uint64_t burst; /* thousandths of a request */
+    uint64_t delay; /* the excess that is admitted without a delay */
+    char zone[32];  /* the zone name to log, or "" to use the balancer's name */
 };
 
-/* The words of proxy_next_upstream. */
+/* The arguments of proxy_next_upstream, as bit flags. */
 enum next_case {
-    NEXT_SAID = 1, /* any of them, be it `off` */
+    NEXT_SAID = 1, /* The directive is set, even if only to `off`. */
     NEXT_ERROR = 2,
     NEXT_TIMEOUT = 4,
     NEXT_NON_IDEMPOTENT = 8,
@@ -32,7 +32,7 @@ enum next_case {
     NEXT_HTTP_429 = 1024
 };
 
-/* How a try at a server ended without an answer. */
+/* The ways in which an attempt can fail without a response from the server. */
 enum next_failure {
     FAILURE_REFUSED,
     FAILURE_UNREACHED,
@@ -44,49 +44,53 @@ enum next_failure {
 struct nginx {
     uint64_t rate_limited, delayed, dropped;
     struct limit_req limit_req;
-    uint64_t room;        /* connections of all workers; 0: no limit */
-    uint64_t upstreams;   /* requests that have a connection to a server, or are about to */
-    struct row_list idle; /* fronts that may be closed to make room, the oldest first */
+    uint64_t room;        /* connection limit of all workers together, or 0 for no limit */
+    uint64_t upstreams;   /* requests that have or are about to get an upstream connection */
+    struct row_list idle; /* client connections that may be closed to make room, oldest first */
     uint32_t idle_count;
     uint32_t next; /* enum next_case */
-    ref keys;      /* what the limits know of each key: a hash table */
+    ref keys;      /* hash table of the per-key state of the limits */
     uint32_t key_places, key_count;
-    uint32_t limits; /* 1: limit_req, limit_conn or worker_connections is set */
+    uint32_t limits; /* 1 if limit_req, limit_conn or worker_connections is set */
     uint32_t unused;
 };
 
-/* --- nginx_directives.c
- * ---------------------------------------------------------------------------- */
+/* --- nginx_directives.c ----------------------------------------------------------------------- */
 
-/* False: nginx would not take these words. */
+/* These return false if nginx would reject the arguments. */
 bool limit_req_parse(const char *words, struct limit_req *limit);
 bool next_upstream_parse(const char *words, uint32_t *cases);
 bool nginx_check(const struct world *world, const uint64_t *values, struct error *error);
-void nginx_read(struct world *world, uint32_t id); /* at a start, and after a set */
+void nginx_read(struct world *world, uint32_t id); /* Call at startup and after a `set`. */
 
 /* --- limits.c --------------------------------------------------------------------------------- */
 
-void limits_arrive(struct world *world, uint32_t id, uint32_t front); /* its request was read */
-/* False: it was refused, or waits for its timer; that calls this again. */
+/* Called when a request has been read. */
+void limits_arrive(struct world *world, uint32_t id, uint32_t front);
+/* Returns false if the request was rejected or delayed. The timer of a delayed request calls
+ * this again. */
 bool limits_pass(struct world *world, uint32_t id, uint32_t front);
-void limits_leave(struct world *world, uint32_t id, uint32_t front); /* its request is over */
-void limits_forget(struct world *world, uint32_t id);                /* the process is gone */
+/* Called when the request ends. */
+void limits_leave(struct world *world, uint32_t id, uint32_t front);
+void limits_forget(struct world *world, uint32_t id); /* Called when the process exits. */
 
 /* --- workers.c -------------------------------------------------------------------------------- */
 
-/* Room for one more connection, if need be at the cost of idle ones; false: there is none. */
+/* Makes room for one more connection, closing idle ones if necessary. Returns false if there is
+ * still no room. */
 bool workers_make_room(struct world *world, uint32_t id);
 void workers_idle(struct world *world, uint32_t id, uint32_t front, bool idle);
 
 /* --- next_upstream.c -------------------------------------------------------------------------- */
 
-/* The front has no back any more: it goes to the next server, or gets 502 or 504.  reused: the
- * connection had brought an answer before. */
+/* Handles a request that has lost its backend connection: it is retried on the next server, or
+ * fails with 502 or 504. `reused` means that the connection had already carried a response. */
 void next_after_failure(struct world *world, uint32_t id, uint32_t front, enum next_failure how,
                         bool reused);
-/* True: this answer is not passed on, and the next server is asked. */
+/* Returns true if the response is discarded and the request is retried on the next server. */
 bool next_after_status(struct world *world, uint32_t id, uint32_t front, uint32_t status);
-void next_nobody(struct world *world, uint32_t id, uint32_t front); /* 502 */
-uint32_t next_retries(const struct world *world, uint32_t id);      /* of a new request */
+void next_nobody(struct world *world, uint32_t id, uint32_t front); /* Responds with 502. */
+/* Returns the number of retries that a new request gets. */
+uint32_t next_retries(const struct world *world, uint32_t id);
 
 #endif

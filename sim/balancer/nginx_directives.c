@@ -1,4 +1,4 @@
-/* The words of limit_req= and proxy_next_upstream=, as nginx.conf has them. */
+/* Parses the values of limit_req= and proxy_next_upstream=, which use the syntax of nginx.conf. */
 #include <string.h>
 
 #include "sim/balancer/balancer_state.h"
@@ -33,7 +33,7 @@ static bool word_skip(struct word *word, const char *head)
     return true;
 }
 
-/* Takes the digits that it begins with. */
+/* Consumes the leading digits as a number of requests. */
 static bool word_requests(struct word *word, uint64_t *thousandths)
 {
     uint64_t count = 0;
@@ -93,7 +93,7 @@ bool next_upstream_parse(const char *words, uint32_t *cases)
                  {"http_404", NEXT_HTTP_404},
                  {"http_429", NEXT_HTTP_429},
                  {"non_idempotent", NEXT_NON_IDEMPOTENT},
-                 {"invalid_header", 0}, /* no server here sends one */
+                 {"invalid_header", 0}, /* No simulated server sends one. */
                  {"off", 0}};
     const size_t count = sizeof known / sizeof *known;
     struct word word;

@@ -1,11 +1,11 @@
 /*
- * HTTP/2 of clients ends here: a connection with many requests at a time, each a stream.
+ * Terminates HTTP/2 from clients, where one connection carries many concurrent requests as streams.
  *
- * A stream is a front of its own that shares the socket of its connection's front, so that it is
- * chosen for, tried again and answered as any request; only its end leaves the connection open.
- * Servers are asked with HTTP/1.1 (HAProxy: bind ... ssl alpn h2,http/1.1).  Without TLS a client
- * may begin with the preface of HTTP/2, too: HAProxy takes it unless option disable-h2-upgrade is
- * set.
+ * Each stream has its own struct front, which shares the socket of the connection's front. A stream
+ * is therefore balanced, retried and answered like any other request, except that the connection
+ * stays open when it ends. Backends are called over HTTP/1.1 (HAProxy: bind ... ssl alpn
+ * h2,http/1.1). A client may also send the HTTP/2 preface without TLS, which HAProxy accepts unless
+ * option disable-h2-upgrade is set.
  */
 #include "sim/balancer/balancer_state.h"
 #include "sim/net/payload.h"
@@ -26,7 +26,7 @@ bool stream_message(struct world *world, uint32_t id, uint32_t front, const stru
     } else if ((f->flags & FRONT_STREAMS) == 0 || message->type != HTTP_SETTINGS_ACK) {
         return false;
     }
-    front_note(world, id, front); /* more may wait */
+    front_note(world, id, front); /* More messages may be waiting. */
     return true;
 }
 
@@ -35,7 +35,7 @@ void stream_begin(struct world *world, uint32_t id, uint32_t front, const struct
     struct balancer *b = balancer_of(world, id);
     uint32_t stream = rows_take(&world->region, &b->fronts, sizeof(struct front));
     if (stream == 0)
-        return; /* the region is full: the world stops */
+        return; /* The region is full, so the simulation stops. */
     const struct front *connection = front_at(world, b, front);
     struct front *f = front_at(world, b, stream);
     *f = (struct front){.socket = connection->socket,
@@ -51,7 +51,8 @@ void stream_begin(struct world *world, uint32_t id, uint32_t front, const struct
     front_begin(world, id, stream);
 }
 
-/* What the server sent as HTTP/1.1, as frames: the head, and 9 bytes for each 8 KiB. */
+/* Converts part of a backend's HTTP/1.1 response to HTTP/2 frames and sends it. The size
+ * includes the headers and 9 bytes of framing per 8 KiB. */
 bool stream_send(struct world *world, uint32_t id, const struct front *f,
                  const struct message *piece)
 {

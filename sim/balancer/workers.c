@@ -1,14 +1,15 @@
 /*
- * worker_connections: a client's connection takes one, and its request one more for the server.
+ * Enforces nginx's worker_connections. A client connection uses one, and its request uses another
+ * for the upstream.
  *
- * When no more than a sixteenth are free, nginx closes connections without a request, also those
- * whose first one it has not read yet (ngx_drain_connections; TRUTH
- * cures.nginx.worker_connections). All workers share one count here.  Idle connections to servers
- * do not count: without `keepalive` nginx has none.
+ * When at most a sixteenth are free, nginx closes connections that have no request, including those
+ * whose first request it has not read yet (ngx_drain_connections; TRUTH
+ * cures.nginx.worker_connections). In this model, all workers share one count. Idle upstream
+ * connections are not counted, because nginx has none without `keepalive`.
  */
 #include "sim/balancer/balancer_state.h"
 
-#define WORKERS_OWN  2u /* the listening socket, and the channel to the master */
+#define WORKERS_OWN  2u /* the listening socket and the channel to the master process */
 #define SCARCE_SHARE 16u
 #define CLOSED_SHARE 8u
 #define CLOSED_MOST  32u

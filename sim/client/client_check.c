@@ -1,4 +1,4 @@
-/* Which operations a client knows, and whether its settings are right together. */
+/* Looks up a client's operations and validates the combination of its settings. */
 #include "sim/client/client_check.h"
 
 #include <string.h>
@@ -9,7 +9,7 @@
 #include "sim/client/crowd.h"
 #include "sim/client/query.h"
 
-/* What speaks HTTP alone is not for a store. */
+/* Rejects HTTP-only settings unless op=http. */
 static bool http_check(const uint64_t *values, struct error *error)
 {
     static const struct {
@@ -27,7 +27,8 @@ static bool http_check(const uint64_t *values, struct error *error)
     return true;
 }
 
-/* Connections that stay are retried, but are no calls. */
+/* Long-lived connections can be retried, but they are not individual calls, so the per-call
+ * resilience policies are rejected. */
 static bool cure_check(const struct world *world, const uint64_t *values, struct error *error)
 {
     static const struct {
@@ -60,7 +61,7 @@ static bool mix_check(const struct world *world, const uint64_t *values, struct 
            error_set(error, ERROR_CLIENT_NO_HTTP, CLIENT_ROUTE, "route");
 }
 
-/* Looked at when it changes. */
+/* `via` is validated only when it changes. */
 static bool via_check(struct world *world, uint32_t id, const char *via, struct error *error)
 {
     return strcmp(via, parameter_text(world, id, CLIENT_VIA)) == 0 ||
@@ -70,7 +71,7 @@ static bool via_check(struct world *world, uint32_t id, const char *via, struct 
 
 const struct operation *client_operation(uint64_t op)
 {
-    uint64_t at = 0; /* the operations of all kinds stand one behind the other */
+    uint64_t at = 0; /* The operations of all kinds are numbered consecutively. */
     for (unsigned kind = KIND_NONE + 1; op > CLIENT_OP_LOCATION && kind < KIND_COUNT; kind++) {
         uint64_t first = at;
         for (const char *word = kind_operations[kind]; *word; word += strcspn(word, "|")) {
@@ -82,7 +83,7 @@ const struct operation *client_operation(uint64_t op)
     return NULL;
 }
 
-/* Is it an operation that this kind brings? */
+/* Returns whether this kind of component accepts the operation. */
 static bool takes(unsigned kind, const char *op)
 {
     const char *list = kind_operations[sql_is_spoken(kind) ? KIND_POSTGRES : kind];
@@ -112,7 +113,8 @@ bool client_is_undecided(const struct world *world, uint32_t id)
            parameter_get(world, id, CLIENT_OP) == CLIENT_SET;
 }
 
-/* `to` is looked at when it or `op` changes: what it names may be removed later. */
+/* `to` must name an existing component only when it changes, because the target may be removed
+ * later. */
 bool client_check(struct world *world, uint32_t id, const uint64_t *values, struct error *error)
 {
     const char *name = string_at(world, (ref)values[CLIENT_TO]);
@@ -127,7 +129,7 @@ bool client_check(struct world *world, uint32_t id, const uint64_t *values, stru
     if (name[0] == 0 && asks)
         return true;
     if (name[0] == 0 && client_has_nowhere(world, id) && via[0] == 0)
-        return true; /* it waits until it has one */
+        return true; /* The client waits until it has a target. */
     if (name[0] == 0)
         return error_set(error, ERROR_CLIENT_NOWHERE, CLIENT_TO, NULL);
     bool same = strcmp(name, parameter_text(world, id, CLIENT_TO)) == 0;
@@ -143,7 +145,8 @@ bool client_check(struct world *world, uint32_t id, const uint64_t *values, stru
     struct text op = TEXT((char[32]){0});
     value_add_exact(&op, values[CLIENT_OP], UNIT_CHOICE, client_parameters[CLIENT_OP].named);
     uint16_t kind = to != 0 ? component_at(world, to)->kind : KIND_NONE;
-    bool sql = query_op(values[CLIENT_OP]) || sql_is_spoken(kind); /* no balancer passes it on */
+    /* Balancers do not forward SQL. */
+    bool sql = query_op(values[CLIENT_OP]) || sql_is_spoken(kind);
     if (to != 0 && !takes(kind, op.at) && (sql || !catalog[kind]->passes_on))
         return error_set(error, ERROR_CLIENT_NO_STORE, same ? CLIENT_OP : CLIENT_TO, name,
                          catalog[kind]->name, op.at, taker_of(op.at));

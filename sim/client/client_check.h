@@ -1,13 +1,14 @@
-/* Whether a client's settings are right together. */
+/* Validates the combination of a client's settings. */
 #ifndef SIM_CLIENT_CLIENT_CHECK_H
 #define SIM_CLIENT_CLIENT_CHECK_H
 
 #include "sim/client/client.h"
 
-bool client_can_ask(uint64_t op); /* `via` counts for it */
+bool client_can_ask(uint64_t op); /* Returns whether the operation can use `via`. */
 bool client_check(struct world *world, uint32_t id, const uint64_t *values, struct error *error);
-/* Is it a client that waits for `to`, and whose operation nobody chose? */
+/* Returns whether this is a client that has no target yet and still has the default operation. */
 bool client_is_undecided(const struct world *world, uint32_t id);
-bool client_has_nowhere(const struct world *world, uint32_t id); /* neither `to` nor `via` */
+/* Neither `to` nor `via` is set. */
+bool client_has_nowhere(const struct world *world, uint32_t id);
 
 #endif

@@ -1,4 +1,4 @@
-/* An app outside of the world: its connections.  See external_app.h. */
+/* Relays the connections of a real app into the simulation. See external_app.h. */
 #include "sim/client/external_app_state.h"
 
 #include "sim/ledger/ledger.h"
@@ -9,8 +9,7 @@
 #include "sim/net/external_ports.h"
 #include "sim/net/way.h"
 
-/* --- what it hears ------------------------------------------------------------------------------
- */
+/* --- Receiving replies ------------------------------------------------------------------------ */
 
 static void output(struct world *world, const struct external_app_output *output)
 {
@@ -19,7 +18,7 @@ static void output(struct world *world, const struct external_app_output *output
         outside->guest(outside->guest_user, world, output);
 }
 
-/* It is told OK: from now on these writes count. */
+/* Records the writes that a reply acknowledges. From now on, losing them counts as data loss. */
 static void writes_acked(struct world *world, uint32_t id, uint32_t to,
                          const struct message *answer)
 {
@@ -42,7 +41,7 @@ static void answer_heard(struct world *world, uint32_t id, uint32_t number,
     bool asked = answer->flags == 0 && line->answered < line->asked;
     bool usual = bytes != NULL && external_app_line_hears(guest, line, said);
     writes_acked(world, id, line->to, answer);
-    if (asked) { /* else it is a message of a channel */
+    if (asked) { /* Otherwise it is a pub/sub message. */
         external_app_note_answer(world, id, number, said);
         line->answered++;
         guest->in_flight--;
@@ -58,8 +57,7 @@ static void answer_heard(struct world *world, uint32_t id, uint32_t number,
         output(world, &(struct external_app_output){EXTERNAL_APP_HEARS, number, said.bytes, bytes});
 }
 
-/* --- connections --------------------------------------------------------------------------------
- */
+/* --- Connections ------------------------------------------------------------------------------ */
 
 static void line_end(struct world *world, uint32_t id, uint32_t number, const char *words)
 {
@@ -79,7 +77,7 @@ static void line_end(struct world *world, uint32_t id, uint32_t number, const ch
     *line = (struct external_app_line){0};
 }
 
-/* Many requests in one write(), as a client with a pipeline does. */
+/* Sends the buffered requests in one write(), like a pipelining client. */
 static void unsent_send(struct world *world, uint32_t id, struct external_app_line *line)
 {
     if (line->unsent.count == 0)
@@ -105,7 +103,7 @@ static void answers_read(struct world *world, uint32_t id, uint32_t number, uint
         answer_heard(world, id, number, &answer);
 }
 
-/* A connection that the app is done with: all is said and answered. */
+/* Completes a close that the app requested, once all requests have been sent and answered. */
 static void line_settle(struct world *world, uint32_t id, uint32_t number)
 {
     const struct external_app_line *line = external_app_line(world, id, number);
@@ -148,8 +146,7 @@ static void external_app_socket(struct world *world, uint32_t id, uint32_t conne
     }
 }
 
-/* --- what it says -------------------------------------------------------------------------------
- */
+/* --- Sending requests ------------------------------------------------------------------------- */
 
 static bool lines_reach(struct world *world, struct external_app *guest, uint32_t number)
 {
@@ -159,7 +156,8 @@ static bool lines_reach(struct world *world, struct external_app *guest, uint32_
     return true;
 }
 
-/* The app has used the number again, and here the last answer is still to come. */
+/* Moves a connection to a free number. The app has reused the old number, but the last reply is
+ * still pending in this simulation. */
 static bool line_move(struct world *world, uint32_t id, uint32_t number)
 {
     uint32_t to = 1;
@@ -186,7 +184,7 @@ static bool line_open(struct world *world, uint32_t id, const struct external_ap
     if (line->closes && !line_move(world, id, input->number))
         return false;
     line = external_app_line(world, id, input->number);
-    if (line->connection != 0) /* it broke in the app's own world, not in this one */
+    if (line->connection != 0) /* It broke in the original run, but not in this one. */
         line_close(world, id, input->number);
     uint32_t connection = tcp_connect(world, id, input->to, &options);
     if (connection == 0)
@@ -198,7 +196,7 @@ static bool line_open(struct world *world, uint32_t id, const struct external_ap
     return true;
 }
 
-/* Will an answer come to this request? */
+/* Returns whether this request will get a reply, and tracks CLIENT REPLY ON, OFF and SKIP. */
 static bool is_answered(struct external_app_line *line, const struct external_app_request *request)
 {
     bool hears = line->mute == EXTERNAL_APP_HEARS_ALL;
@@ -333,8 +331,7 @@ uint32_t external_app_find(const struct world *world)
     return world->guest;
 }
 
-/* --- the kind -----------------------------------------------------------------------------------
- */
+/* --- The component kind ----------------------------------------------------------------------- */
 
 static void external_app_gone(struct world *world, uint32_t id)
 {

@@ -1,10 +1,12 @@
 /*
- * The kind `guest`: an app that runs outside of the world, on a machine of its own in it.
+ * The `guest` component, which represents a real app that runs outside the simulation on a
+ * simulated machine of its own.
  *
- * It says nothing by itself.  What the app says comes in as struct external_app_input, at the
- * simulated time at which it was heard, and leaves over a simulated connection; what comes back
- * goes to the world's guest listener.  So latency, loss, queues and the store's own time are those
- * of everybody else.  A run is repeated by putting the same inputs in again.
+ * The component generates no traffic itself. Each of the app's actions arrives as a struct
+ * external_app_input, at the simulated time at which it was received, and is sent over a simulated
+ * connection. Replies go to the world's guest listener. The app therefore sees the same latency,
+ * packet loss, queues and Redis processing time as any other client. Feeding in the same inputs
+ * replays a run.
  */
 #ifndef SIM_CLIENT_EXTERNAL_APP_H
 #define SIM_CLIENT_EXTERNAL_APP_H
@@ -12,43 +14,45 @@
 #include "sim/engine/world.h"
 
 enum external_app_input_kind {
-    EXTERNAL_APP_SERVES, /* a part can be reached: to, port; number: unused */
-    EXTERNAL_APP_DATE,   /* at_ns: the date at which the run began, in ms since 1970 */
-    EXTERNAL_APP_OPENS,  /* to */
-    EXTERNAL_APP_SAYS,   /* words: packed (sim/net/redis_string.h); wire_bytes */
-    EXTERNAL_APP_READS,  /* it takes answers again, */
-    EXTERNAL_APP_RESTS,  /* or none: its buffers are full */
-    EXTERNAL_APP_CLOSES, /* with every answer: in another world it waits for those that come later
-                          */
-    EXTERNAL_APP_WRITES, /* as EXTERNAL_APP_PIPES, but each answer is a write() of its own: in older
-                          * shared runs
-                          */
-    EXTERNAL_APP_LEAVES, /* closes at once, whatever is still to come */
-    EXTERNAL_APP_PROBES, /* its kernel sent a keepalive probe */
-    EXTERNAL_APP_PIPES   /* what it says up to the next one of these was written at once: a pipeline
-                          */
+    EXTERNAL_APP_SERVES, /* Component `to` is exposed on `port`. `number` is unused. */
+    EXTERNAL_APP_DATE,   /* date_ms is the date at which the run began, in ms since 1970. */
+    EXTERNAL_APP_OPENS,  /* Opens a connection to `to`. */
+    /* Sends the command packed in `words` (sim/net/redis_string.h), of size wire_bytes. */
+    EXTERNAL_APP_SAYS,
+    EXTERNAL_APP_READS, /* The app resumes reading replies. */
+    EXTERNAL_APP_RESTS, /* The app stops reading because its buffers are full. */
+    /* The app closed after its last reply. In a replay with later replies, the close waits for
+     * them. */
+    EXTERNAL_APP_CLOSES,
+    /* Like EXTERNAL_APP_PIPES, but each reply is a separate write(). Older shared runs use it. */
+    EXTERNAL_APP_WRITES,
+    EXTERNAL_APP_LEAVES, /* Closes immediately, even if replies are outstanding. */
+    EXTERNAL_APP_PROBES, /* The app's kernel sent a keepalive probe. */
+    /* Starts or ends a pipeline. The commands in between were sent in one write. */
+    EXTERNAL_APP_PIPES
 };
 
-/* `number` is the connection's, from 1: given by who hears the app, and used again after a close.
- */
+/* `number` identifies the connection and starts at 1. The code that accepts the app's
+ * connections assigns it, and reuses it after a close. */
 struct external_app_input {
     uint32_t kind; /* enum external_app_input_kind */
     uint32_t number;
-    uint32_t to; /* component */
+    uint32_t to; /* component ID */
     uint32_t port;
-    uint32_t wire_bytes; /* of the request as the app wrote it */
-    uint32_t bytes;      /* of `words` */
+    uint32_t wire_bytes; /* size of the request as the app sent it */
+    uint32_t bytes;      /* size of `words` */
     const char *words;
     uint64_t date_ms;
 };
 
-/* False: there is no such guest or connection (it broke meanwhile), or the region is full. */
+/* Returns false if the guest or the connection does not exist (it may have broken in the
+ * meantime), or if the region is full. */
 bool external_app_input(struct world *world, const struct external_app_input *input);
 
 enum external_app_output_kind {
-    EXTERNAL_APP_HEARS,  /* bytes of RESP */
-    EXTERNAL_APP_CLOSED, /* the other end closed in good order */
-    EXTERNAL_APP_BROKEN  /* reset, refused, or given up */
+    EXTERNAL_APP_HEARS,  /* RESP bytes for the app */
+    EXTERNAL_APP_CLOSED, /* The peer closed the connection cleanly. */
+    EXTERNAL_APP_BROKEN  /* The connection was reset, refused or abandoned. */
 };
 
 struct external_app_output {
@@ -58,88 +62,90 @@ struct external_app_output {
     const char *at;
 };
 
-/* The next open connection behind this number, in their order; 0: there are no more. */
+/* Returns the number of the next open connection after `after`, or 0 if there is none. */
 uint32_t external_app_connection(const struct world *world, uint32_t after);
 
-/* Requests of a connection whose answer is still to come. */
+/* Returns how many requests on the connection are still waiting for a reply. */
 uint64_t external_app_unanswered(const struct world *world, uint32_t guest, uint32_t number);
 
-/* A connection whose other end went with its machine's power, and that sends nothing: only a
- * keepalive probe or the next request would find that out. */
+/* The state of a half-open connection, whose peer lost power. While the app sends nothing, it
+ * cannot notice. Only a keepalive probe or the next request reveals the failure. */
 enum external_app_deaf {
     DEAF_NOT,
-    DEAF_IDLE,    /* its next request is reset */
-    DEAF_LISTENS, /* for messages of channels */
-    DEAF_WAITS    /* for the answer to a request that arrived, such as BLPOP */
+    DEAF_IDLE,    /* The next request will get a reset. */
+    DEAF_LISTENS, /* waiting for pub/sub messages */
+    DEAF_WAITS    /* waiting for the reply to a delivered request, such as BLPOP */
 };
-/* *to: the part that it was connected to. */
+/* Sets *to to the component that a half-open connection was connected to. */
 enum external_app_deaf external_app_deaf(const struct world *world, uint32_t guest, uint32_t number,
                                          uint32_t *to);
 
-/* What the kernel of the app's machine would find if it connected now. */
+/* The result that a connection attempt from the app's machine would have now. */
 enum external_app_door { DOOR_OPEN, DOOR_REFUSES, DOOR_SILENT };
 enum external_app_door external_app_door(const struct world *world, uint32_t guest, uint32_t to);
 
-/* The first guest; 0: there is none. */
+/* Returns the first guest component, or 0 if there is none. */
 uint32_t external_app_find(const struct world *world);
 
-/* --- what it said and heard, for the screens ----------------------------------------------------
- */
+/* --- Recent commands and replies, for display ------------------------------------------------- */
 
 #define EXTERNAL_APP_SAID_BYTES   48u
 #define EXTERNAL_APP_ANSWER_BYTES 24u
 struct external_app_said {
-    uint64_t asked_ns, answered_ns;         /* 0: no answer yet */
-    uint32_t blocks;                        /* 1: it may wait for data, as BLPOP does */
-    char words[EXTERNAL_APP_SAID_BYTES];    /* as it was said, cut; passwords are left out */
+    uint64_t asked_ns, answered_ns;         /* answered_ns is 0 until the reply arrives. */
+    uint32_t blocks;                        /* 1 if the command may block, like BLPOP */
+    char words[EXTERNAL_APP_SAID_BYTES];    /* the command, truncated and without passwords */
     char answer[EXTERNAL_APP_ANSWER_BYTES]; /* "OK", "(nil)", "connection reset" */
 };
-/* The newest is 0; false: there are no more, or they are forgotten. */
+/* Reads the i-th most recent command, counting from 0. Returns false if there is none or it has
+ * been discarded. */
 bool external_app_said(const struct world *world, uint32_t guest, uint32_t i,
                        struct external_app_said *said);
-/* "ioredis 5.6.1", as it introduced itself; "" not. */
+/* Returns the client library's self-reported name, such as "ioredis 5.6.1", or "" if it sent
+ * none. */
 const char *external_app_program(const struct world *world, uint32_t guest);
 
-/* It sent a password alone, which a Redis without one refuses. */
+/* Returns whether the app sent AUTH with only a password, which Redis rejects if it has no
+ * password configured. */
 bool external_app_sent_password(const struct world *world, uint32_t guest);
 
-/* A key that the app was told OK for: the last write or the deletion of it. */
+/* The state of a key whose last write or deletion was acknowledged to the app. */
 enum external_app_key_state {
-    EXTERNAL_APP_KEY_SAFE,    /* it would be there after a power cut */
-    EXTERNAL_APP_KEY_AT_RISK, /* not on the disk yet: it would be gone, */
-    EXTERNAL_APP_KEY_OLD,     /* or have an older value */
-    EXTERNAL_APP_KEY_GONE,    /* lost */
-    EXTERNAL_APP_KEY_WAS,     /* lost, and an older value is there */
-    EXTERNAL_APP_KEY_BACK,    /* deleted, and there again */
-    EXTERNAL_APP_KEY_UNDELETE /* deleted, but not on the disk yet: a power cut would bring it back
-                               */
+    EXTERNAL_APP_KEY_SAFE,    /* It would survive a power cut. */
+    EXTERNAL_APP_KEY_AT_RISK, /* It is not on disk yet, so a power cut would lose it. */
+    EXTERNAL_APP_KEY_OLD,     /* A power cut would revert it to an older value. */
+    EXTERNAL_APP_KEY_GONE,    /* It was lost. */
+    EXTERNAL_APP_KEY_WAS,     /* The write was lost, and the key has an older value. */
+    EXTERNAL_APP_KEY_BACK,    /* It was deleted but has reappeared. */
+    EXTERNAL_APP_KEY_UNDELETE /* The deletion is not on disk yet, so a power cut would undo it. */
 };
 struct external_app_key {
     uint32_t store, key;
-    uint64_t write; /* the last one, for its life */
+    uint64_t write; /* the last write, for looking up its history in the ledger */
     uint64_t acked_ns;
-    uint32_t state;     /* enum external_app_key_state */
-    uint32_t rewritten; /* 1: lost or back by a fault, and written or deleted since */
+    uint32_t state; /* enum external_app_key_state */
+    /* 1 if a fault lost or resurrected the key and the app has written or deleted it since */
+    uint32_t rewritten;
 };
 struct external_app_key_counts {
     uint32_t all, at_risk, lost;
-    uint32_t rewritten;      /* of `lost` and `back` */
-    uint32_t writes_lost;    /* a key may have several */
-    uint32_t back, undelete; /* of deleted ones, which are in none of the others */
+    uint32_t rewritten;      /* a subset of `lost` and `back` */
+    uint32_t writes_lost;    /* One key may account for several. */
+    uint32_t back, undelete; /* deleted keys, which `all`, `at_risk` and `lost` exclude */
 };
-/* Lost ones first, then those that are back, those at risk and all others; deletions that are at
- * risk come last.  In each group the newest; at most `most`. */
+/* Counts the app's keys and returns up to max_keys of them, in this order: lost, resurrected, at
+ * risk, safe, and deletions at risk. Within each group, the newest comes first. */
 struct external_app_key_counts external_app_keys(const struct world *world, uint32_t guest,
                                                  struct external_app_key *keys, uint32_t most);
-/* The same without the losses of faults before this time.  In both a loss stays when the app writes
- * the key again; the new write then has a row of its own. */
+/* Like external_app_keys, but ignores losses from faults before since_ns. Both functions keep
+ * reporting a loss after the app writes the key again, and the new write gets its own row. */
 struct external_app_key_counts external_app_keys_since(const struct world *world, uint32_t guest,
                                                        uint64_t since_ns,
                                                        struct external_app_key *keys,
                                                        uint32_t most);
 
-/* The writes that the app was told OK for before this time, the newest first: store, key, write and
- * acked_ns.  Returns how many. */
+/* Lists the writes that were acknowledged before before_ns, newest first, and returns their
+ * number. Only store, key, write and acked_ns are filled in. */
 uint32_t external_app_writes(const struct world *world, uint32_t guest, uint64_t before_ns,
                              struct external_app_key *keys, uint32_t most);
 

@@ -1,5 +1,7 @@
-/* What an app uses a connection for: to set it up, to listen, to wait.  And whether that is in
- * vain. */
+/*
+ * Tracks what the app uses each connection for (handshake, subscriptions or blocking commands), and
+ * detects half-open connections.
+ */
 #include "sim/client/external_app_state.h"
 
 #include <string.h>
@@ -18,7 +20,7 @@ static enum external_app_verb verb_of(struct string command)
         const char *name;
         uint32_t bytes;
         enum external_app_verb verb;
-    } verbs[] = {/* the shortest first */
+    } verbs[] = {/* sorted by length */
                  VERB("AUTH", VERB_SECRET),           VERB("HELLO", VERB_SECRET),
                  VERB("RESET", VERB_RESET),           VERB("BLPOP", VERB_BLOCKS),
                  VERB("BRPOP", VERB_BLOCKS),          VERB("XREAD", VERB_XREAD),
@@ -92,7 +94,7 @@ static bool ends(struct string answer, const char *words)
     return answer.bytes >= bytes && memcmp(answer.at + answer.bytes - bytes, words, bytes) == 0;
 }
 
-/* Redis confirms each (UN)SUBSCRIBE with the number of subscriptions that are left. */
+/* Redis confirms each SUBSCRIBE and UNSUBSCRIBE with the number of remaining subscriptions. */
 static bool is_confirmation(struct string answer)
 {
     static const char *const kinds[] = {"$9\r\nsubscribe\r",     "$10\r\npsubscribe\r",
@@ -106,7 +108,8 @@ static bool is_confirmation(struct string answer)
     return false;
 }
 
-/* A subcommand of CLIENT that only a newer Redis has, such as MAINT_NOTIFICATIONS. */
+/* Detects the error for a CLIENT subcommand that only a newer Redis has, such as
+ * MAINT_NOTIFICATIONS. */
 static bool is_too_new(struct string answer)
 {
     static const char before[] = "-ERR unknown subcommand '", after[] = "'. Try CLIENT HELP.\r\n";
@@ -147,7 +150,8 @@ enum external_app_deaf external_app_deaf(const struct world *world, uint32_t gue
     return line->listens ? DEAF_LISTENS : line->asked > line->answered ? DEAF_WAITS : DEAF_IDLE;
 }
 
-/* The simulated kernel probes as soon as the connection has been silent for a second. */
+/* Makes the simulated kernel send a keepalive probe once the connection has been idle for a
+ * second. */
 void external_app_line_probe(struct world *world, uint32_t id, const struct external_app_line *line)
 {
     tcp_set_option(world, line->connection, id, TCP_OPTION_KEEPIDLE, SECOND_NS);

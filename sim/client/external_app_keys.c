@@ -1,4 +1,4 @@
-/* The keys that an app was told OK for, and what would become of them. */
+/* Classifies the keys whose writes were acknowledged to the app as safe, at risk or lost. */
 #include "sim/client/external_app_state.h"
 
 #include <string.h>
@@ -7,9 +7,9 @@
 #include "sim/redis/lost_writes.h"
 #include "sim/redis/store.h"
 
-#define LOOKED_AT 20000u /* writes, the newest first */
+#define LOOKED_AT 20000u /* Only this many of the newest writes are scanned. */
 
-/* --- its writes, kept in runs: a pipeline takes one row --- */
+/* --- Writes, run-length encoded so that a pipeline takes one row ------------------------------ */
 
 static struct external_app_run *run_at(const struct world *world, const struct external_app *guest,
                                        uint32_t i)
@@ -37,11 +37,11 @@ void external_app_write_add(struct world *world, struct external_app *guest, uin
     guest->write_count++;
 }
 
-/* The oldest has place 0. */
+/* Returns the write at an index, where the oldest has index 0. */
 static struct external_app_write write_placed(const struct world *world,
                                               const struct external_app *guest, uint32_t place)
 {
-    /* No more runs stand behind it than writes. */
+    /* Each run has at least one write, which bounds how many runs can follow this write. */
     uint32_t high = guest->writes.count, behind = guest->write_count - place;
     uint32_t low = high > behind ? high - behind : 0;
     while (high - low > 1) {
@@ -54,7 +54,7 @@ static struct external_app_write write_placed(const struct world *world,
     return write_in(run_at(world, guest, low), place);
 }
 
-/* How many got their OK before this millisecond. */
+/* Returns how many writes were acknowledged before this millisecond. */
 static uint32_t writes_before(const struct world *world, const struct external_app *guest,
                               uint64_t ms)
 {
@@ -69,7 +69,7 @@ static uint32_t writes_before(const struct world *world, const struct external_a
     return low == guest->writes.count ? guest->write_count : run_at(world, guest, low)->place;
 }
 
-/* --- their keys --- */
+/* --- Key states ------------------------------------------------------------------------------- */
 
 static bool key_of_write(const struct world *world, const struct external_app_write *row,
                          struct store_kept *kept, struct external_app_key *key)
@@ -92,7 +92,7 @@ static bool key_of_write(const struct world *world, const struct external_app_wr
     return true;
 }
 
-/* In the order in which they are told; NO_KEY: the key has a newer write, or none. */
+/* The groups in reporting order. NO_KEY means that the key has a newer write, or none at all. */
 enum group { LOST, BACK, AT_RISK, SAFE, UNDELETE, NO_KEY };
 
 static uint8_t group_of(const struct external_app_key *key)
@@ -105,21 +105,22 @@ static uint8_t group_of(const struct external_app_key *key)
     return groups[key->state];
 }
 
-/* --- losses that the app has written over --- */
+/* --- Lost writes that the app has since overwritten ------------------------------------------- */
 
-#define SEEN_SLOTS 65536u /* more than the writes that are looked at */
+#define SEEN_SLOTS 65536u /* must exceed the number of writes scanned */
 
-/* One look at the writes, the newest first. */
+/* The state of one scan over the writes, newest first. */
 struct survey {
     const struct world *world;
     const struct external_app *guest;
     uint64_t since_ns;
-    uint32_t newest, count; /* writes that are looked at: the newest ones, and all */
-    uint32_t skipped;       /* between those and the ones from before the last fault */
+    uint32_t newest, count; /* writes to scan: those after the last fault, and the total */
+    uint32_t skipped; /* writes omitted between the newest ones and those before the last fault */
     struct store_kept kept;
     uint32_t writes_lost;
     bool seen_ready;
-    uint16_t seen[SEEN_SLOTS]; /* a set of key and fault: the place of its newest lost write + 1 */
+    /* Hash set keyed by key and fault. Each entry is the index of the newest lost write plus 1. */
+    uint16_t seen[SEEN_SLOTS];
 };
 
 static struct external_app_write write_at(const struct survey *survey, uint32_t place)
@@ -128,7 +129,7 @@ static struct external_app_write write_at(const struct survey *survey, uint32_t 
     return write_placed(survey->world, survey->guest, survey->guest->write_count - 1 - back);
 }
 
-/* Of the lost writes of one key in one fault only the newest counts. */
+/* If one fault lost several writes to the same key, only the newest counts. */
 static bool is_newest_lost(struct survey *survey, uint32_t place, const struct ledger_life *life)
 {
     const struct world *world = survey->world;
@@ -149,7 +150,7 @@ static bool is_newest_lost(struct survey *survey, uint32_t place, const struct l
     return true;
 }
 
-/* The key as the app found it after the fault that took this write. */
+/* Describes the key as the app found it after the fault that lost this write. */
 static bool key_as_found(const struct world *world, const struct external_app_write *row,
                          uint64_t fault_ns, struct external_app_key *key)
 {
@@ -184,7 +185,8 @@ static uint8_t group_at(struct survey *survey, uint32_t place, struct external_a
     return group_of(key);
 }
 
-/* The newest writes, and those from before the last fault, however much the app wrote since. */
+/* Scans both the newest writes and those just before the last fault, however much the app has
+ * written since. */
 static void survey_begin(struct survey *survey, const struct world *world, uint32_t guest)
 {
     const struct external_app *state = external_app_of(world, guest);

@@ -1,4 +1,4 @@
-/* What an app said and heard lately, as people read it. */
+/* Records the app's recent commands and replies, and formats them for display. */
 #include "sim/client/external_app_state.h"
 
 #include <string.h>
@@ -15,7 +15,7 @@ const char *external_app_program(const struct world *world, uint32_t guest)
     return external_app_of(world, guest)->program;
 }
 
-/* Letters that a terminal shows; others are a dot. */
+/* Appends a string and replaces its control characters with dots. */
 static void word_add(struct text *text, struct string word)
 {
     char *to = text->at + text->used;
@@ -25,7 +25,7 @@ static void word_add(struct text *text, struct string word)
     if (bytes > room) {
         text->cut = true;
         for (bytes = room; bytes > 0 && ((unsigned char)word.at[bytes] & 0xC0) == 0x80;)
-            bytes--; /* never half of a UTF-8 character */
+            bytes--; /* Do not split a UTF-8 character. */
     }
     for (size_t i = 0; i < bytes; i++) {
         unsigned char c = (unsigned char)word.at[i];
@@ -57,7 +57,7 @@ bool external_app_said(const struct world *world, uint32_t guest, uint32_t i,
     return true;
 }
 
-/* CLIENT SETNAME shop; CLIENT SETINFO LIB-NAME ioredis, LIB-VER 5.6.1 */
+/* Records the program's name from CLIENT SETNAME, or from CLIENT SETINFO LIB-NAME and LIB-VER. */
 static void program_note(struct external_app *guest, const struct string words[4], uint32_t count)
 {
     struct text text = TEXT(guest->program);
@@ -103,8 +103,8 @@ void external_app_note_silent(struct world *world, uint32_t id)
     said_at(guest, guest->said_count - 1)->answered_ns = world->now_ns;
 }
 
-/* The oldest request of a connection that has no answer yet.  The search passes over what came
- * after the connection's last request, and over its other unanswered ones. */
+/* Finds the connection's oldest unanswered request. The search skips the entries logged after
+ * the connection's last request, and one entry for each of its other unanswered requests. */
 static struct external_app_note *said_find(struct external_app *guest,
                                            const struct external_app_line *line, uint32_t number)
 {
@@ -118,7 +118,8 @@ static struct external_app_note *said_find(struct external_app *guest,
     return NULL;
 }
 
-/* "+OK", ":3", "$-1", "*4": its first line, or the words of a string. */
+/* Summarizes a RESP reply as (nil), the contents of a bulk string, [N] for an aggregate, or
+ * otherwise its first line. */
 static void answer_words(struct text *text, const char *at, uint32_t bytes)
 {
     const char *end = at + bytes, *line = at + 1, *c = line;
@@ -166,7 +167,7 @@ void external_app_note_end(struct world *world, uint32_t id, uint32_t number, co
         struct external_app_note *said = said_at(guest, i - 1);
         if (said->line != number)
             continue;
-        said->line = 0; /* another connection may get the number */
+        said->line = 0; /* Another connection may reuse the number. */
         if (said->answered_ns != 0)
             continue;
         said->answered_ns = world->now_ns;

@@ -1,4 +1,4 @@
-/* The state of a guest: what its files share. */
+/* The private state of a guest component, shared by the external_app*.c files. */
 #ifndef SIM_CLIENT_EXTERNAL_APP_STATE_H
 #define SIM_CLIENT_EXTERNAL_APP_STATE_H
 
@@ -6,51 +6,54 @@
 #include "sim/net/tcp/tcp.h"
 #include "sim/client/external_app.h"
 
-/* CLIENT REPLY: the app wants no answers, or none to its next request. */
+/* The CLIENT REPLY mode: ON, OFF or SKIP. */
 enum external_app_mute {
     EXTERNAL_APP_HEARS_ALL,
     EXTERNAL_APP_HEARS_NOTHING,
     EXTERNAL_APP_SKIPS_NEXT
 };
 
-/* A connection of the app. */
+/* One of the app's connections. */
 struct external_app_line {
-    uint32_t connection; /* 0: it is closed */
+    uint32_t connection; /* 0 if closed */
     uint32_t to;
-    uint64_t asked, answered; /* requests */
-    struct vector unsent;     /* struct message: the socket had no room, or more is to come */
-    uint32_t
-        writes;    /* EXTERNAL_APP_PIPES or EXTERNAL_APP_WRITES: more is to come in this write() */
-    uint32_t mute; /* enum external_app_mute */
-    uint32_t closes;     /* 1: once the last answer is there */
-    uint32_t greetings;  /* its first requests, as far as they only set the connection up */
-    uint32_t patient;    /* unanswered requests that may wait: BLPOP, and those behind it */
-    uint32_t said_count; /* that of the guest after its last request, the lower half */
-    uint32_t subscribed; /* 1: it sent a SUBSCRIBE of any kind */
-    uint32_t listens;    /* 1: to a channel, or as a MONITOR */
+    uint64_t asked, answered; /* requests that expect a reply, and replies received */
+    /* struct message, waiting for socket space or for the rest of a pipeline */
+    struct vector unsent;
+    uint32_t writes; /* EXTERNAL_APP_PIPES or EXTERNAL_APP_WRITES while a write() is incomplete */
+    uint32_t mute;   /* enum external_app_mute */
+    uint32_t closes; /* 1 if it closes after the last reply */
+    uint32_t greetings; /* number of leading requests that only set up the connection */
+    /* unanswered blocking commands, such as BLPOP, and the requests behind them */
+    uint32_t patient;
+    /* low 32 bits of the guest's said_count after this connection's last request */
+    uint32_t said_count;
+    uint32_t subscribed; /* 1 if it has sent any kind of SUBSCRIBE */
+    uint32_t listens;    /* 1 while it is subscribed to a channel or runs MONITOR */
 };
 
-/* A write that it was told OK for. */
+/* An acknowledged write. */
 struct external_app_write {
     uint32_t write;
     uint32_t acked_ms;
 };
 
-/* Writes with consecutive numbers that got their OK in the same millisecond. */
+/* Consecutively numbered writes that were acknowledged in the same millisecond. */
 struct external_app_run {
     struct external_app_write first;
-    uint32_t place; /* of the first among all writes of the guest */
+    uint32_t place; /* index of the first write among all of the guest's writes */
 };
 
-/* A request as it was packed, cut: enough for EXTERNAL_APP_SAID_BYTES of text.  Nearly all are
- * forgotten before a screen asks, so external_app_said makes the text. */
+/* A log entry keeps the request in packed form, truncated to what EXTERNAL_APP_COMMAND_BYTES of
+ * text need. Nearly all entries are overwritten before a screen reads them, so the text is
+ * formatted only in external_app_logged_command. */
 #define EXTERNAL_APP_NOTE_BYTES (EXTERNAL_APP_SAID_BYTES + 12u)
 struct external_app_note {
     uint64_t asked_ns, answered_ns;
-    uint64_t place;  /* among the requests of its connection */
+    uint64_t place;  /* index among its connection's requests */
     uint32_t line;   /* the connection's number */
-    uint32_t blocks; /* as in struct external_app_said */
-    uint32_t bytes;  /* of `words` */
+    uint32_t blocks; /* as in struct external_app_logged_command */
+    uint32_t bytes;  /* size of `words` */
     char words[EXTERNAL_APP_NOTE_BYTES];
     char answer[EXTERNAL_APP_ANSWER_BYTES];
 };
@@ -58,17 +61,17 @@ struct external_app_note {
 #define EXTERNAL_APP_SAID 64u
 
 struct external_app {
-    struct vector lines;  /* struct external_app_line, by number - 1 */
-    struct vector writes; /* struct external_app_run, in the order of their OKs */
-    uint64_t connections; /* open ones */
+    struct vector lines;  /* struct external_app_connection_state, indexed by number - 1 */
+    struct vector writes; /* struct external_app_run, in acknowledgment order */
+    uint64_t connections; /* open connections */
     uint64_t commands, acked, refused, timed_out, in_flight;
-    uint64_t broken;     /* connections that were refused, reset or given up */
-    uint64_t patient;    /* of in_flight: the sum over its lines */
-    uint64_t waits_ns;   /* since when another request has no answer; 0 none */
-    uint64_t said_count; /* all that it ever said: the next place in `said` */
-    uint32_t last_to;    /* where it connected last */
+    uint64_t broken;     /* connections that were refused, reset or abandoned */
+    uint64_t patient;    /* the sum of `patient` over all connections; a subset of in_flight */
+    uint64_t waits_ns;   /* start of the current wait for a non-blocking request's reply, or 0 */
+    uint64_t said_count; /* total commands logged, which gives the next index in the ring `said` */
+    uint32_t last_to;    /* target of the most recent connection */
     uint32_t sent_password;
-    uint32_t write_count; /* in all of `writes` */
+    uint32_t write_count; /* total over all runs in `writes` */
     uint32_t unused;
     char program[48];
     struct external_app_note said[EXTERNAL_APP_SAID];
@@ -87,54 +90,53 @@ static inline struct external_app_line *external_app_line(const struct world *wo
                : vector_at(&world->region, &guest->lines, number - 1);
 }
 
-/* The commands that mean something to the app's side. */
+/* The commands that need special handling on the app's side. */
 enum external_app_verb {
     VERB_OTHER,
-    VERB_SECRET, /* its words may have a password */
+    VERB_SECRET, /* Its arguments may contain a password. */
     VERB_CLIENT,
     VERB_SUBSCRIBES,
     VERB_MONITOR,
     VERB_RESET,
-    VERB_BLOCKS, /* it may wait for data as long as the app wishes */
-    VERB_XREAD   /* which does so with BLOCK */
+    VERB_BLOCKS, /* It may block for as long as the app specifies. */
+    VERB_XREAD   /* It blocks only with the BLOCK option. */
 };
 
-/* A request, taken apart once. */
+/* A request, parsed once for all of its consumers. */
 #define EXTERNAL_APP_REQUEST_WORDS 4u
 struct external_app_request {
-    struct string packed;                            /* all its words */
-    struct string words[EXTERNAL_APP_REQUEST_WORDS]; /* its name; of CLIENT the first words */
-    uint32_t count;              /* of CLIENT: of all words; else 1, or 0 without any */
-    enum external_app_verb verb; /* XREAD with BLOCK is VERB_BLOCKS */
+    struct string packed; /* the command and all its arguments */
+    /* the command name and, for CLIENT, the first arguments */
+    struct string words[EXTERNAL_APP_REQUEST_WORDS];
+    uint32_t count; /* total words for CLIENT; otherwise 1, or 0 if the request is empty */
+    enum external_app_verb verb; /* XREAD with BLOCK counts as VERB_BLOCKS. */
 };
 
 /* --- external_app_keys.c --- */
-/* The app is told OK for this write now. */
+/* Records that this write is being acknowledged to the app now. */
 void external_app_write_add(struct world *world, struct external_app *guest, uint32_t write);
 
-/* --- external_app_log.c
- * -------------------------------------------------------------------------------
- */
+/* --- external_app_log.c ----------------------------------------------------------------------- */
 void external_app_note_said(struct world *world, uint32_t id, uint32_t number,
                             const struct external_app_request *request);
-/* answer.at is NULL if the message had no bytes of RESP. */
+/* answer.at is NULL if the message carried no RESP bytes. */
 void external_app_note_answer(struct world *world, uint32_t id, uint32_t number,
                               struct string answer);
-/* Its last request has no answer. */
+/* Marks the last request as one that gets no reply. */
 void external_app_note_silent(struct world *world, uint32_t id);
-/* A connection goes on with another number. */
+/* Updates the log after a connection has been renumbered. */
 void external_app_note_number(struct world *world, uint32_t id, uint32_t from, uint32_t to);
-/* The connection ended: what had no answer gets these words. */
+/* Records the end of a connection. Its unanswered requests show `words` in place of a reply. */
 void external_app_note_end(struct world *world, uint32_t id, uint32_t number, const char *words);
 
-/* --- external_app_connections.c: what a connection is used for --- */
+/* --- external_app_connections.c --------------------------------------------------------------- */
 void external_app_request_read(struct external_app_request *request,
                                const struct external_app_input *input);
-/* Before the request is counted in `asked`. */
+/* Call this before the request is counted in `asked`. */
 void external_app_line_asks(struct external_app_line *line,
                             const struct external_app_request *request);
-/* Before the answer is counted in `answered`.  True: it is an error that a real Redis of this
- * version gives, too, while a library tries out what the server can do. */
+/* Call this before the reply is counted in `answered`. Returns true for an expected error, which
+ * a real Redis of this version also returns while a client library probes the server's features. */
 bool external_app_line_hears(struct external_app *guest, struct external_app_line *line,
                              struct string answer);
 void external_app_line_probe(struct world *world, uint32_t id,

@@ -1,11 +1,12 @@
-/* The short way of a client's request.  See fast_path.h. */
+/* Implements the fast path for a client's requests. See fast_path.h. */
 #include "sim/client/fast_path.h"
 
 #include "sim/net/resp.h"
 #include "sim/client/places.h"
 #include "sim/client/pool_idle.h"
 
-/* Calls that began with the cures end with them, even when they are switched off. */
+/* Calls that started under resilience policies also finish under them, even if the policies have
+ * since been turned off. */
 static bool fast_path_is_possible(const struct world *world, uint32_t id)
 {
     const struct client *c = client_of(world, id);
@@ -50,16 +51,17 @@ static inline bool place_carries(const struct place *p, uint32_t requests)
            !http_has_streams((enum http_version)p->http);
 }
 
-/* --- asking ----------------------------------------------------------------------------------- */
+/* --- Sending requests ------------------------------------------------------------------------- */
 
-/* The answer to its last request has acknowledged all; but TLS has messages of its own. */
+/* The response to the last request has acknowledged all sent data, except that TLS sends
+ * messages of its own. */
 static inline bool place_is_drained(const struct world *world, uint32_t id, const struct place *p)
 {
     return ((p->flags & PLACE_SPOKEN) != 0 && p->tls == TLS_NO) ||
            tcp_unacked(world, p->on.socket, id) == 0;
 }
 
-/* The request that has waited longest takes the first roomy place. */
+/* Sends the oldest waiting request on the first available connection. */
 static void ask(struct world *world, uint32_t id, struct client *c, struct place *p)
 {
     uint32_t place = c->first.roomy.first, request = c->first.waiting.first;
@@ -77,7 +79,8 @@ static void ask(struct world *world, uint32_t id, struct client *c, struct place
         pool_close(world, id, place, REQUEST_BROKEN);
 }
 
-/* True: nothing waits any more, and the next roomy place is fit for a request. */
+/* Assigns waiting requests to connections. Returns true if none is left waiting and the next
+ * available connection, if any, is ready for a request. */
 static inline bool hand_out(struct world *world, uint32_t id, struct client *c)
 {
     while (c->first.roomy.first != 0) {
@@ -114,9 +117,10 @@ void fast_path_settle(struct world *world, uint32_t id)
         request_arm(world, id);
 }
 
-/* --- answers ---------------------------------------------------------------------------------- */
+/* --- Receiving responses ---------------------------------------------------------------------- */
 
-/* A whole answer that says OK, and nothing about the connection or the visitor. */
+/* Returns whether this is a complete, successful response that affects neither the connection
+ * nor the user's session. */
 static inline bool is_plain_ok(const struct place *p, const struct message *answer)
 {
     if (answer->type != HTTP_RESPONSE)
@@ -171,6 +175,6 @@ bool fast_path_readable(struct world *world, uint32_t id, uint32_t socket)
         else
             pool_heard(world, id, place, &message);
     }
-    /* An answer makes no deadline earlier. */
+    /* A response never makes a deadline earlier. */
     return plain && c->first.waiting.first == 0 && c->first.roomy.first == place;
 }

@@ -1,5 +1,4 @@
-/* What a client draws for each request: its key and its route.  The request keeps both in retries.
- */
+/* Chooses the key and the route of each client request. A request keeps both across retries. */
 #ifndef SIM_CLIENT_IDENTITY_H
 #define SIM_CLIENT_IDENTITY_H
 
@@ -8,8 +7,9 @@
 struct request;
 
 struct workload {
-    struct stream routes; /* This is separate, so that changing the mix leaves the keys alone. */
-    uint64_t decay;       /* 2^-skew, with 32 fraction bits. */
+    /* A separate random stream, so that changing the mix does not change the keys. */
+    struct stream routes;
+    uint64_t decay; /* 2^-skew, with 32 fraction bits. */
     struct route_mix mix;
     uint32_t dequeued; /* With keys=oldest, no write up to this number is left to delete. */
 };
@@ -18,7 +18,7 @@ struct workload {
 void workload_configure(struct world *world, uint32_t id);
 /* Sets the key, id and route of a new request whose type, person and write are already set. */
 void request_identify(struct world *world, uint32_t id, struct request *request);
-/* Reports the end of an attempt to a collision's trace.  `refusal` is 0 after a success. */
+/* Records the end of an attempt if the request is being traced. `refusal` is 0 after a success. */
 void request_trace_attempt(const struct world *world, const struct request *request,
                            unsigned refusal);
 

@@ -1,4 +1,4 @@
-/* The state of a client's long-lived connections (crowd.h). */
+/* The state of a client's long-lived connections. */
 #ifndef SIM_CLIENT_LONG_LIVED_STATE_H
 #define SIM_CLIENT_LONG_LIVED_STATE_H
 
@@ -6,42 +6,44 @@
 #include "sim/engine/histogram.h"
 #include "sim/engine/row_list.h"
 
-/* Of the first room and the first phone, for user_view.h. */
+/* Tracks the first chat room and the first location user for user_view.h. */
 struct followed {
-    uint64_t number, said_ns, got; /* a message; a bit for each seat that has it */
+    /* the tracked message, its send time, and a bit for each room member that has received it */
+    uint64_t number, said_ns, got;
     uint32_t sender, to_bus;
     uint64_t shown, late_ns;
 };
 
-/* Connections that stay (crowd.h): op=ws and op=location. */
+/* The long-lived connections of a client with op=ws or op=location. */
 struct crowd {
     ref members; /* struct member[limit] */
     uint32_t limit;
-    uint32_t begun; /* 1 to this have had their turn to connect */
+    uint32_t begun; /* Members 1 to `begun` have started to connect. */
     struct row_list connecting;
     uint32_t trying, gave_up; /* member_set_state() counts these. */
     uint64_t connected_max, disconnects;
-    uint64_t send_rate;                  /* that their next messages were reckoned at */
-    uint64_t messages;                   /* sent so far */
-    uint64_t numbered;                   /* messages of all that share its rooms */
-    struct histogram connect_times;      /* from the beginning of an attempt to the 101 */
-    struct rate_window opened, expected; /* connections; deliveries that its messages are to make */
+    uint64_t send_rate; /* the rate at which the next messages were scheduled */
+    uint64_t messages;  /* sent so far */
+    uint64_t numbered;  /* messages numbered so far, across all clients that share these rooms */
+    struct histogram connect_times; /* from the start of an attempt to the 101 response */
+    /* connections opened; deliveries expected from sent messages */
+    struct rate_window opened, expected;
     struct followed followed;
 
     /* recovery.c */
-    struct vector recoveries; /* By member. */
+    struct vector recoveries; /* indexed by member */
     uint64_t resends;
 
     /* location.c */
     ref views;                /* struct view[limit] */
-    uint64_t requests, bytes; /* of HTTP and of frames, without the handshake of a WebSocket */
-    uint64_t moves, polls;    /* where their phases begin */
-    uint64_t updates_before;  /* moves of views that are no more */
+    uint64_t requests, bytes; /* HTTP and frame traffic, excluding the WebSocket handshake */
+    uint64_t moves, polls;    /* starting points for the phases of moves and polls */
+    uint64_t updates_before;  /* moves counted for views that no longer exist */
     uint64_t updates_seen, updates_missed;
     uint64_t lag_sum_us, lag_count; /* These cover skipped moves, too. */
-    uint64_t update_ns;             /* that its views were reckoned with */
+    uint64_t update_ns;             /* the update interval that the views were computed with */
     uint32_t is_location;
-    uint32_t mode; /* enum client_mode: how its connections were made */
+    uint32_t mode; /* enum client_mode that the connections were opened with */
 };
 
 #endif

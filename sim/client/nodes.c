@@ -1,12 +1,14 @@
 /*
- * A client of a cluster: it knows which node has which key, and has connections to each.
+ * The Redis Cluster support of a client, which caches the slot map and keeps connections to each
+ * node.
  *
- * Until it has asked for the slots its requests wait.  After a node refuses, breaks off or is
- * silent it asks again, as cluster clients do (Jedis renewSlotCache, Lettuce adaptive refresh).
+ * Requests wait until the slot map has been fetched. After a node refuses a connection, drops it or
+ * does not respond, the client fetches the map again, as real cluster clients do (Jedis
+ * renewSlotCache, Lettuce adaptive refresh).
  */
 #include "sim/client/client.h"
 
-#define COOKIE_SLOTS UINT32_MAX /* no place has this number */
+#define COOKIE_SLOTS UINT32_MAX /* No pooled connection has this index. */
 
 static struct slot_asker asker_of(const struct world *world, uint32_t id)
 {
@@ -24,7 +26,7 @@ uint32_t nodes_target_of(struct world *world, uint32_t id, uint32_t node)
             return i;
     struct target *target = vector_push(&world->region, &c->nodes, sizeof *target);
     if (target == NULL)
-        return 0; /* the region is full: the world stops */
+        return 0; /* The region is full, so the simulation stops. */
     *target = (struct target){.node = node};
     return c->nodes.count;
 }
@@ -35,7 +37,8 @@ uint32_t nodes_target(struct world *world, uint32_t id, uint64_t key)
     return node == 0 ? 0 : nodes_target_of(world, id, node);
 }
 
-/* What waited for the slots goes to its nodes, or has nowhere to go. */
+/* Routes the requests that were waiting for the slot map to their nodes, or fails them if it
+ * could not be fetched. */
 static void nodes_news(struct world *world, uint32_t id, enum slot_news news)
 {
     struct client *c = client_of(world, id);

@@ -1,4 +1,7 @@
-/* Dark seconds: counted when something happens, so that no event is needed for them. */
+/*
+ * Counts outage seconds lazily, whenever something happens, so that no timer event is needed. See
+ * outage_seconds.h.
+ */
 #include "sim/client/outage_seconds.h"
 
 #include "sim/client/client.h"
@@ -22,7 +25,8 @@ static void second_passes(struct outage_seconds *dark)
     dark->second++;
 }
 
-/* After a second in which nothing happened each is like it. */
+/* Advances to `second`. After one second without activity, all further seconds have the same
+ * result. */
 COLD static void seconds_pass(struct outage_seconds *dark, uint64_t second)
 {
     for (unsigned i = 0; i < 2 && dark->second < second; i++)
@@ -65,7 +69,8 @@ static inline void ended(struct outage_seconds *dark, uint64_t second, uint64_t 
         (of != NULL ? of : &dark->now)->acked++;
 }
 
-/* outage_seconds_follow, when a request has begun or ended and both are at the present second. */
+/* A cheaper outage_seconds_sync_client for when a request has started or ended and both counters
+ * are already at the current second. */
 static inline void follow_users(struct world *world, uint32_t client, struct client *c)
 {
     bool closed = client_closed_loop(world, client);
@@ -100,7 +105,8 @@ COLD static void ended_anyhow(struct world *world, uint32_t client, uint64_t due
     follow_users(world, client, c);
 }
 
-/* Most are acked in the second in which they were due. */
+/* The fast path covers the usual case, a success within the second in which the request was
+ * scheduled. */
 void outage_seconds_ended(struct world *world, uint32_t client, uint64_t due_ns, bool acked)
 {
     struct client *c = client_of(world, client);
@@ -148,7 +154,8 @@ uint64_t outage_seconds_ns(const struct world *world, const struct outage_second
 {
     struct outage_seconds now = *dark;
     outage_seconds_reach(&now, world->now_ns / SECOND_NS);
-    /* Enough of the last second's requests have failed: whatever becomes of the others. */
+    /* The previous second already counts if too many of its requests have failed for the open
+     * ones to matter. */
     const struct due_second best = {now.before.due, now.before.acked + now.before.open, 0};
     return (now.seconds + second_is_dark(&best)) * SECOND_NS;
 }

@@ -1,14 +1,17 @@
 /*
- * Dark seconds: whole seconds in which fewer than half of the requests that were due got their OK.
+ * Counts outage seconds: whole seconds in which fewer than half of the scheduled requests
+ * succeeded.
  *
- * An OK counts for the second in which its request was due, when it comes in that one or the next;
- * a later one counts for the second in which it comes.  So an answer that only crosses the border
- * of a second makes none dark, and a service that answers after a minute does not make that minute
- * good.  A second is judged when nothing can change it any more: at the latest a second after it.
+ * A success counts for the second in which its request was scheduled, if it arrives in that second
+ * or the next. A later success counts for the second in which it arrives. So a response that merely
+ * crosses a second boundary causes no outage, and a service that responds after a minute gets no
+ * credit for that minute. A second is evaluated once its result cannot change, at most one second
+ * after it ends.
  *
- * Who waits is not due again in the open loop.  A user of the closed loop asks nothing new while he
- * waits, so where nothing else was due, each second that he waits through is dark.  Of connections
- * that stay, each that should be open is due each second, and has its OK when it is open.
+ * In an open loop, a waiting request is not counted again. In a closed loop, a waiting user sends
+ * nothing new, so a second spent waiting is an outage if nothing else was scheduled in it. Each
+ * long-lived connection that should be open counts as one request per second, which succeeds if the
+ * connection is open.
  */
 #ifndef SIM_CLIENT_OUTAGE_SECONDS_H
 #define SIM_CLIENT_OUTAGE_SECONDS_H
@@ -17,32 +20,33 @@
 
 struct due_second {
     uint64_t due, acked;
-    uint64_t open; /* of those that were due: not ended yet */
+    uint64_t open; /* scheduled requests that have not ended yet */
 };
 
-/* Of a client, or of all of them. */
+/* The counters of one client, or of all clients together. */
 struct outage_seconds {
-    uint64_t seconds; /* judged dark so far */
-    uint64_t second;  /* the number of the present one */
-    uint64_t was;     /* 1: the last one that was judged was dark */
+    uint64_t seconds; /* outage seconds so far */
+    uint64_t second;  /* number of the current second */
+    uint64_t was;     /* 1 if the last evaluated second was an outage */
     struct due_second before, now;
-    uint64_t waiting;        /* requests of the closed loop under way */
-    uint64_t staying, stand; /* connections that should be open; those that are */
+    uint64_t waiting;        /* closed-loop requests in flight */
+    uint64_t staying, stand; /* connections that should be open, and those that are */
 };
 
-/* The state of the component world->self. */
+/* Returns the totals of all clients, which are in the state of the component world->self. */
 struct outage_seconds *outage_seconds_of_all(const struct world *world);
 
 void outage_seconds_due(struct world *world, uint32_t client);
-/* A request that was due then has ended. */
+/* Records the end of a request that was scheduled at due_ns. */
 void outage_seconds_ended(struct world *world, uint32_t client, uint64_t due_ns, bool acked);
-/* How many of a client's users wait, and of its connections should be open and are. */
+/* Updates the client's counts of waiting users, and of wanted and open connections. */
 void outage_seconds_follow(struct world *world, uint32_t client);
 uint64_t outage_seconds_ns(const struct world *world, const struct outage_seconds *dark);
 /* For a running counter: outage_seconds_ns of all clients, plus the part of a continuing outage
  * that has not been judged yet. */
 uint64_t outage_seconds_live_ns(const struct world *world);
-/* For a second it has got no OK, though requests ended; or none of its connections is open. */
+/* Returns whether the client is in an outage now: it has had no success for a second although
+ * requests have ended, or none of its connections is open. */
 bool outage_seconds_now(const struct world *world, uint32_t client);
 
 #endif

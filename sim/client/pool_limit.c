@@ -1,4 +1,4 @@
-/* How many connections a client may have, and how many of them read. */
+/* Limits how many connections a client may open, and stalls reading on some of them. */
 #include "sim/client/users.h"
 #include "sim/client/places.h"
 
@@ -7,7 +7,7 @@ uint32_t pool_limit(const struct world *world, uint32_t id)
     return (uint32_t)parameter_get(world, id, CLIENT_CONNECTIONS);
 }
 
-/* People share `connections` evenly; each may have one. */
+/* Simulated users share `connections` evenly, and each gets at least one. */
 static uint32_t target_limit(const struct world *world, uint32_t id)
 {
     uint32_t people = client_of(world, id)->people.count, limit = pool_limit(world, id);
@@ -17,7 +17,7 @@ static uint32_t target_limit(const struct world *world, uint32_t id)
 bool target_needs_more(const struct world *world, uint32_t id, uint32_t i)
 {
     const struct target *target = target_at(world, client_of(world, id), i);
-    /* One connection with streams will do for many, unless it closes after one request. */
+    /* One multiplexed connection serves many requests, unless it closes after the first. */
     bool streams = http_has_streams((enum http_version)parameter_get(world, id, CLIENT_HTTP)) &&
                    parameter_get(world, id, CLIENT_KEEPALIVE) != 0;
     uint64_t each = client_publishes(world, id) ? UINT32_MAX : streams ? H2_STREAMS : 1;

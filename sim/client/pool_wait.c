@@ -1,8 +1,8 @@
-/* Connections of a client that take too long or fail. */
+/* Handles a client's connection attempts that time out or fail. */
 #include "sim/net/failure.h"
 #include "sim/client/places.h"
 
-/* connect_timeout, or `timeout`, whichever is shorter. */
+/* Returns the shorter of connect_timeout and `timeout`. */
 static uint64_t pool_patience(const struct world *world, uint32_t id)
 {
     uint64_t timeout_ns = parameter_get(world, id, CLIENT_TIMEOUT);
@@ -55,7 +55,8 @@ void pool_failed(struct world *world, uint32_t id, uint32_t place, enum request_
     arrival_users_done(world, id, request_fail(world, id, request, how));
 }
 
-/* By `timeout` who waits has timed out by itself; by connect_timeout it is told so. */
+/* If `timeout` expired, the waiting request times out by itself. If connect_timeout expired
+ * first, the request is failed here. */
 void pool_time_out(struct world *world, uint32_t id)
 {
     struct client *c = client_of(world, id);

@@ -1,4 +1,4 @@
-/* A client that writes to Kafka (op=produce).  Each request is a record of its producer. */
+/* The Kafka workload of a client (op=produce). Each request becomes one record of its producer. */
 #include "sim/client/client.h"
 
 bool produce_is_wanted(const struct world *world, uint32_t id)

@@ -1,9 +1,10 @@
 /*
- * A client that publishes messages (op=publish): one connection, on which it does not wait for the
- * answer before.
+ * The RabbitMQ workload of a client (op=publish). It uses one connection and publishes without
+ * waiting for the previous confirm.
  *
- * Without confirms a message counts as acked when the kernel has taken it, as a call of a client
- * library returns then.  A confirm that does not come in time leaves the connection as it is.
+ * Without publisher confirms, a message counts as acknowledged once the kernel has accepted it,
+ * because that is when a client library's call returns. A confirm that times out does not close the
+ * connection.
  */
 #include "sim/net/tcp/tcp.h"
 #include "sim/rabbitmq/broker.h"
@@ -65,13 +66,13 @@ bool publish_ask(struct world *world, uint32_t id, struct place *place, uint32_t
     return true;
 }
 
-/* The broker says how often it wants to hear something: data that it does not take for two such
- * intervals ends the connection. */
+/* The broker announces its heartbeat interval. The connection is dropped if sent data remains
+ * unacknowledged for two intervals. */
 enum heard publish_hear(struct world *world, uint32_t id, const struct place *place,
                         const struct message *message)
 {
     struct message answer;
-    /* answers each heartbeat with one: both sides send at the same interval */
+    /* Echo each heartbeat, so that both sides send at the same interval. */
     if (message->type == AMQP_HEARTBEAT)
         tcp_send(world, place->on.socket, id, message);
     if (place->state == PLACE_OPEN)
@@ -93,5 +94,5 @@ uint32_t publish_answered(struct world *world, struct place *place, const struct
             request_take(world, &place->asked, i);
             return i;
         }
-    return 0; /* given up already */
+    return 0; /* The request has already been abandoned. */
 }

@@ -1,9 +1,10 @@
 /*
- * A client that asks a SQL database: each attempt is a call of sim/pool.
+ * Sends a client's SQL requests. Each attempt is a call through sim/pool.
  *
- * Without a word of a pool its `connections` are its own, and one is closed when its request times
- * out.  With one, `connections` is how many callers there are at most; a caller that times out
- * leaves the pool's queue, but nothing interrupts one that waits for the database.
+ * If no pool parameter is set, the client manages its own `connections` and closes one when its
+ * request times out. With a pool, `connections` is the maximum number of concurrent callers. A
+ * caller that times out leaves the pool's queue, but a call that is already waiting for the
+ * database is not interrupted.
  */
 #include "sim/client/query.h"
 
@@ -24,7 +25,7 @@ static bool has_pool(const struct world *world, uint32_t id)
     return false;
 }
 
-/* --- settings --------------------------------------------------------------------------------- */
+/* --- Settings --------------------------------------------------------------------------------- */
 
 static bool is_set_now(const struct world *world, uint32_t id, const uint64_t *values, unsigned row)
 {
@@ -69,7 +70,7 @@ void query_aim(struct world *world, uint32_t id)
         return;
     text_add(&TEXT(target.name), parameter_text(world, id, CLIENT_TO));
     all->own = 0;
-    if (pooled && !client_closed_loop(world, id)) { /* auto stays: no limit */
+    if (pooled && !client_closed_loop(world, id)) { /* `auto` keeps its meaning of no limit. */
         const uint64_t *file = arena_at(&world->region, component_at(world, id)->file);
         parameter_put(world, id, CLIENT_CONNECTIONS, file[CLIENT_CONNECTIONS]);
     }
@@ -86,7 +87,7 @@ void query_aim(struct world *world, uint32_t id)
     pools_use(world, id, &target, 1);
 }
 
-/* --- requests --------------------------------------------------------------------------------- */
+/* --- Requests --------------------------------------------------------------------------------- */
 
 static enum pool_op op_of(const struct request *r)
 {

@@ -1,4 +1,4 @@
-/* A client that asks a SQL database: op=select, insert, update, transfer. */
+/* The SQL workload of a client: op=select, insert, update and transfer. */
 #ifndef SIM_CLIENT_QUERY_H
 #define SIM_CLIENT_QUERY_H
 
@@ -11,8 +11,9 @@ static inline bool client_queries(const struct world *world, uint32_t id)
     return client_of(world, id)->queries != 0;
 }
 bool query_check(struct world *world, uint32_t id, const uint64_t *values, struct error *error);
-void query_aim(struct world *world, uint32_t id); /* its process started, or a setting changed */
+void query_aim(struct world *world, uint32_t id); /* Call at startup and after a setting changes. */
 void query_settle(struct world *world, uint32_t id);
-void query_give_up(struct world *world, uint32_t id, uint32_t request); /* its time is over */
+/* Called when the request times out. */
+void query_give_up(struct world *world, uint32_t id, uint32_t request);
 
 #endif

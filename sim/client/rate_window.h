@@ -1,11 +1,11 @@
-/* How often something happened in the last ten whole tenths of a second, without any event. */
+/* Counts occurrences over the last ten complete 100 ms buckets, without using timer events. */
 #ifndef SIM_CLIENT_RATE_WINDOW_H
 #define SIM_CLIENT_RATE_WINDOW_H
 
 #include "sim/engine/world.h"
 
 #define TENTH_NS         (SECOND_NS / 10)
-#define RATE_WINDOW_KEPT 11u /* ten, and the one that is not over */
+#define RATE_WINDOW_KEPT 11u /* ten complete buckets and the current one */
 
 struct rate_window {
     uint64_t newest;

@@ -1,22 +1,26 @@
-/* The acks of the last second: how many, and their exact percentiles. */
+/*
+ * Tracks the requests acknowledged in the last second, for their count and exact latency
+ * percentiles.
+ */
 #ifndef SIM_CLIENT_RECENT_H
 #define SIM_CLIENT_RECENT_H
 
 #include "sim/engine/world.h"
 
-/* The acks of the last second, exactly: 16 bytes each are 320 KB at 20,000/s, and nothing has to be
- * guessed from buckets when a lesson asks for the throughput in the second of a fault. */
+/* Every acknowledgment is kept. At 16 bytes each, that is 320 KB at 20,000/s, and a lesson gets
+ * the exact throughput in the second of a fault instead of an estimate from buckets. */
 struct ack {
     uint64_t time_ns, latency_ns;
 };
 struct recent {
-    ref ring; /* struct ack each; a power of two of them */
+    ref ring; /* array of struct ack, with a power-of-two size */
     uint32_t limit, head, count;
 };
 
 void recent_add(struct world *world, struct recent *recent, uint64_t latency_ns);
 uint32_t recent_count(const struct world *world, const struct recent *recent);
-/* Nearest rank, exact; the ring is not changed.  Count must not be 0. */
+/* Returns the exact nearest-rank percentile without modifying the ring. recent_count must not be
+ * 0. */
 uint64_t recent_percentile(const struct world *world, const struct recent *recent,
                            uint32_t permille);
 /* Copies the latencies of at least `min_ns` to `latencies`, which has room for recent_count, and

@@ -43,7 +43,7 @@ static uint64_t setting_of(const struct world *world, uint32_t id, enum client_p
     return history_table(world) != 0 ? parameter_get(world, id, parameter) : 0;
 }
 
-/* --- catching up ------------------------------------------------------------------------------ */
+/* --- Catching up ------------------------------------------------------------------------------ */
 
 static void page_request(struct world *world, uint32_t id, uint32_t number, struct seat seat,
                          uint32_t after)
@@ -92,7 +92,7 @@ void recovery_page(struct world *world, uint32_t id, uint32_t number, const stru
         recovery_check_gap(world, id, number);
 }
 
-/* --- resending -------------------------------------------------------------------------------- */
+/* --- Resending -------------------------------------------------------------------------------- */
 
 static void timer_start(struct world *world, uint32_t id, uint32_t number, uint64_t delay_ns)
 {
@@ -182,7 +182,7 @@ void recovery_acknowledged(struct world *world, uint32_t id, uint32_t number,
         message_release(world, id, number);
 }
 
-/* --- connections and the process -------------------------------------------------------------- */
+/* --- Connection and process lifecycle --------------------------------------------------------- */
 
 void recovery_opened(struct world *world, uint32_t id, uint32_t number)
 {

@@ -1,9 +1,9 @@
 /*
- * Seats: which connections of op=ws clients share a room.
+ * Assigns the connections of op=ws clients to chat rooms.
  *
- * The connections of a client are numbered, and each `room` of them in a row share one.  A client
- * with join= continues the other client's numbers.  So a phone with its own machine and link can
- * be in the same room as the other connections.
+ * Each connection has a number, called its seat, and every `room` consecutive seats share a room. A
+ * client with join= (a guest) continues the numbering of the client that it names (the host). This
+ * lets a phone with its own machine and link share a room with the host's connections.
  */
 #include "sim/client/crowd.h"
 
@@ -20,7 +20,7 @@ uint32_t seat_host(const struct world *world, uint32_t id)
 {
     const char *name = parameter_text(world, id, CLIENT_JOIN);
     uint32_t host = name[0] == 0 ? id : component_find(world, name);
-    return is_host(world, host, id) ? host : id; /* it may have been removed */
+    return is_host(world, host, id) ? host : id; /* The host may have been removed. */
 }
 
 static uint32_t seats_of(const struct world *world, uint32_t id)
@@ -34,7 +34,8 @@ static bool is_guest(const struct world *world, uint32_t id, uint32_t host)
            seat_host(world, id) == host;
 }
 
-/* Seats of a host and of its guests, up to one of them; 0: of all. */
+/* Counts the seats of the host and of its guests that come before `guest`. If `guest` is 0,
+ * counts all of them. */
 static uint32_t seats_before(const struct world *world, uint32_t host, uint32_t guest)
 {
     uint32_t seats = seats_of(world, host);
@@ -61,7 +62,8 @@ struct ws_room seat_room(const struct world *world, uint32_t host, uint32_t seat
     return (struct ws_room){first, all - first + 1 < size ? all - first + 1 : size};
 }
 
-/* Whose connection has this seat, and its number there. */
+/* Returns the client that owns a seat, or 0, and converts *seat to that client's own connection
+ * number. */
 static uint32_t seat_owner(const struct world *world, uint32_t host, uint32_t *seat)
 {
     uint32_t id = host;
@@ -77,7 +79,7 @@ static uint32_t seat_owner(const struct world *world, uint32_t host, uint32_t *s
     return id;
 }
 
-/* NULL: nobody sits there. */
+/* Returns NULL if the seat is unoccupied. */
 static const struct member *seat_member(const struct world *world, uint32_t host, uint32_t seat,
                                         uint32_t *owner)
 {

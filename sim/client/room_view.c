@@ -1,4 +1,6 @@
-/* Who of a room sits where, and who may still get a message. */
+/*
+ * Looks up the members of a chat room, their servers and their pending messages. See room_view.h.
+ */
 #include "sim/client/room_view.h"
 
 #include "sim/server/server.h"

@@ -1,27 +1,32 @@
 /*
- * The rooms of op=ws clients, for who looks at them: who sits in one, at which server, and for whom
- * a message is still under way.  Nothing changes here.
+ * Read-only queries about the chat rooms of op=ws clients: who is in a room, which server each
+ * member uses, and for whom a message is still in transit.
  *
- * `client` is the one whose connections' numbers the seats are: a client with join= has seats of
- * another one.
+ * A seat is a connection's number among all clients that share the rooms. Where a function takes a
+ * seat, `client` is the host client that the numbering belongs to. A client with join= uses the
+ * seats of the client that it names.
  */
 #ifndef SIM_CLIENT_ROOM_VIEW_H
 #define SIM_CLIENT_ROOM_VIEW_H
 
 #include "sim/net/ws.h"
 
-uint32_t heard_host(const struct world *world, uint32_t client); /* whose seats it has */
-uint32_t heard_seat(const struct world *world, uint32_t client); /* of its first connection */
+/* Returns the client whose seats it uses. */
+uint32_t heard_host(const struct world *world, uint32_t client);
+/* Returns its first connection's seat. */
+uint32_t heard_seat(const struct world *world, uint32_t client);
 uint32_t heard_seats(const struct world *world, uint32_t client);
 struct ws_room heard_room(const struct world *world, uint32_t client, uint32_t seat);
-/* The server that has the open WebSocket of a seat; 0: none has. */
+/* Returns the server that holds the seat's open WebSocket, or 0 if none does. */
 uint32_t heard_server(const struct world *world, uint32_t client, uint32_t seat);
-/* Did a packet to this seat have to be sent again?  For the moment in which something comes. */
+/* Returns whether a packet to this seat had to be retransmitted. Call it at the moment that data
+ * arrives. */
 bool heard_again(const struct world *world, uint32_t client, uint32_t seat);
-/* Has something come to this seat that its client does not read? */
+/* Returns whether the seat has received data that its client has not read. */
 bool heard_unread(const struct world *world, uint32_t client, uint32_t seat);
-/* Marks for whom of a room the message is in a kernel, or in a server that writes to the room by
- * itself.  On a bus it is until MESSAGE_ENDED.  `waits` has a place for each of the room. */
+/* Marks the room members for whom the message is still in a kernel, or in a server that delivers
+ * to the room itself. A message on a bus is in transit until MESSAGE_ENDED. `waits` has one
+ * element per room member. */
 void heard_waits(const struct world *world, uint32_t client, uint64_t number, struct ws_room room,
                  bool *waits);
 

@@ -1,4 +1,4 @@
-/* Spikes, days and rushes of clients. */
+/* Applies spikes, daily cycles and request bursts to clients. See traffic_shape.h. */
 #include "sim/client/traffic_shape.h"
 
 #include <string.h>
@@ -9,18 +9,19 @@
 __extension__ typedef unsigned __int128 u128;
 
 #define RISE_STEPS 100
-#define DAY_STEPS  1440                   /* one a minute of its clock */
-#define FALL_NS    (7 * 3600 * SECOND_NS) /* from the evening's peak to the night's low */
+#define DAY_STEPS  1440                   /* one step per minute of the day */
+#define FALL_NS    (7 * 3600 * SECOND_NS) /* from the evening peak to the nightly low */
 #define WHOLE      (1ull << 20)
 
 struct traffic_shape {
-    uint32_t client; /* 0: the row is free */
+    uint32_t client; /* 0 marks a free slot. */
     uint32_t parameter;
-    uint64_t usual;   /* its value without a shape, ... */
-    uint64_t written; /* ... and what the file had: it may say `auto` */
+    uint64_t usual;   /* the parameter's value without any shaping */
+    uint64_t written; /* its configured value, which may be `auto` */
     event_id step;
     struct spike spike;
-    uint64_t spike_ns, from; /* when it began, 0 or the factor that held then */
+    /* the spike's start time, and the factor at that time (0 without a spike) */
+    uint64_t spike_ns, from;
     struct day day;
     uint64_t day_ns;
 };
@@ -45,7 +46,7 @@ static uint64_t between(uint64_t from, uint64_t to, uint64_t part, uint64_t all)
     return (uint64_t)(((u128)from * (all - part) + (u128)to * part) / all);
 }
 
-/* From 0 to WHOLE, level at both ends: 3x^2 - 2x^3. */
+/* Smoothstep (3x^2 - 2x^3): rises from 0 to EASING_SCALE and is flat at both ends. */
 static uint64_t eased(uint64_t part, uint64_t all)
 {
     uint64_t x = between(0, WHOLE, part, all);
@@ -67,7 +68,8 @@ static uint64_t step_of(uint64_t all_ns, uint64_t steps)
     return all_ns / steps > MS_NS ? all_ns / steps : MS_NS;
 }
 
-/* The factor after so long, and for how long it holds.  A step has the factor of its middle. */
+/* Returns the factor after passed_ns, and sets *holds_ns to how long it applies. Each step uses
+ * the factor at its midpoint. */
 static uint64_t spike_factor(const struct traffic_shape *shape, uint64_t passed_ns,
                              uint64_t *holds_ns)
 {
@@ -104,7 +106,7 @@ static void put(struct world *world, uint32_t id, unsigned parameter, uint64_t v
     client_kind.settled(world, id);
 }
 
-/* Gives the client what holds now, and waits for the next step. */
+/* Applies the current value to the client and schedules the next step. */
 static void follow(struct world *world, struct traffic_shape *shape)
 {
     const struct parameter *row = &client_parameters[shape->parameter];
@@ -138,7 +140,8 @@ static uint64_t value_now(const struct world *world, uint32_t id, unsigned param
     return is_auto ? parameter_get(world, id, parameter) : written;
 }
 
-/* The client's row; one that moved another parameter gives that back first. */
+/* Finds or creates the client's entry. If the entry was shaping a different parameter, that
+ * parameter is restored first. */
 static struct traffic_shape *traffic_shape_need(struct world *world, uint32_t id,
                                                 unsigned parameter)
 {
@@ -237,9 +240,9 @@ void traffic_shape_add_users(struct world *world, uint32_t id, uint32_t count)
     }
 }
 
-/* What an event of a rush carries. */
+/* The payload of a rush event. */
 struct rush {
-    uint32_t client, life; /* with this life of the process it ends */
+    uint32_t client, life; /* The rush ends with this generation of the process. */
     uint32_t done, count;
     uint64_t start_ns, within_ns;
 };
@@ -262,7 +265,7 @@ void traffic_shape_rush(struct world *world, uint32_t id, uint32_t count, uint64
     rush_on(world, &rush);
 }
 
-/* While the process is paused nothing is due. */
+/* Sends the next request of a rush. Requests are skipped while the process is paused. */
 static void rush_due(struct world *world, const struct event *event)
 {
     struct rush rush;
@@ -289,5 +292,5 @@ void traffic_shape_event(struct world *world, const struct event *event)
     if (component_at(world, shape->client)->kind == KIND_CLIENT)
         follow(world, shape);
     else
-        shape->client = 0; /* it was removed */
+        shape->client = 0; /* The client was removed. */
 }

@@ -1,4 +1,4 @@
-/* What one phone and one room of a crowd have got. */
+/* Builds the snapshot of what the first phone and the first chat room have received. */
 #include "sim/client/user_view.h"
 
 #include <string.h>
@@ -7,7 +7,7 @@
 #include "sim/client/crowd.h"
 #include "sim/client/room_view.h"
 
-/* --- the phone ------------------------------------------------------------------------------ */
+/* --- The phone -------------------------------------------------------------------------------- */
 
 static uint64_t move_number(const struct view *view, uint64_t move_ns, uint64_t every_ns)
 {
@@ -41,9 +41,10 @@ static void phone_take(const struct world *world, const struct client *c, struct
         phone->behind_ns = now_ns - ((view->at_ns - 1) % every_ns + phone->shows * every_ns);
 }
 
-/* --- the room ------------------------------------------------------------------------------- */
+/* --- The chat room ---------------------------------------------------------------------------- */
 
-/* Kernels and servers are searched for it.  On a bus it may be while the bus has any at all. */
+/* Marks the members for whom the tracked message is still in transit. Kernels and servers are
+ * searched for it. It is assumed to be on the bus as long as the bus holds any message. */
 static void room_waits(const struct world *world, uint32_t id, struct room_sight *room)
 {
     const struct followed *said = &client_of(world, id)->crowd.followed;

@@ -1,6 +1,7 @@
 /*
- * A crowd from close by, for who looks at it: what its first phone shows of its taxi, and who of
- * its first room has the last message.  Nothing changes here.
+ * A read-only close-up of a client with long-lived connections. For op=location, it shows which
+ * taxi position the first user's phone displays. For op=ws, it shows which members of the first
+ * room have received the tracked message.
  */
 #ifndef SIM_CLIENT_USER_VIEW_H
 #define SIM_CLIENT_USER_VIEW_H
@@ -10,36 +11,36 @@
 #define USER_VIEW_MOVES 64u
 #define USER_VIEW_SEATS 64u
 
-/* The first connection of op=location.  Moves are numbered from 1. */
+/* The first connection of an op=location client. The taxi's moves are numbered from 1. */
 struct phone_sight {
-    uint64_t moves;      /* of the taxi so far */
-    uint64_t first;      /* the move that its first answer told of; the ones before do not count */
-    uint64_t shows;      /* the move that it shows now */
-    uint64_t shown;      /* bit i: it showed the move `shows` - i */
-    uint64_t late_ns;    /* how late it showed the last one; 0: it has shown only its first */
-    uint64_t behind_ns;  /* the age of the oldest move that it has not heard of; 0: there is none */
-    uint64_t asks_in_ns; /* until its next poll; 0: none is due */
-    bool polls, told;    /* neither: it polls long */
-    bool answered;       /* once at least */
-    bool connected, waits; /* waits: for the answer to a poll, or to connect */
+    uint64_t moves;        /* moves that the taxi has made so far */
+    uint64_t first;        /* the move in the first response; earlier moves do not count */
+    uint64_t shows;        /* the move that the phone shows now */
+    uint64_t shown;        /* Bit i is set if the phone showed move `shows` - i. */
+    uint64_t late_ns;      /* delay of the last move shown, or 0 if only the first has been shown */
+    uint64_t behind_ns;    /* age of the oldest move not yet received, or 0 if there is none */
+    uint64_t asks_in_ns;   /* time until the next poll, or 0 if none is scheduled */
+    bool polls, told;      /* polling or push; if neither, long polling */
+    bool answered;         /* It has received at least one response. */
+    bool connected, waits; /* `waits` is set while it connects or awaits a poll's response. */
 };
 
 enum seat_has { SEAT_NOTHING, SEAT_WAITS, SEAT_GOT };
 
-/* The first room of op=ws, up to USER_VIEW_SEATS of its people. */
+/* The first room of an op=ws client, limited to USER_VIEW_SEATS members. */
 struct room_sight {
     uint32_t seats, rooms;
-    uint32_t servers[USER_VIEW_SEATS]; /* where each is connected now; 0: nowhere */
+    uint32_t servers[USER_VIEW_SEATS]; /* each member's current server, or 0 */
     uint32_t clients[USER_VIEW_SEATS]; /* The client component that each belongs to. */
-    uint64_t said_ns;                  /* of the message that is followed; 0: nobody has said one */
-    uint32_t sender;                   /* a seat, from 0 */
-    uint8_t has[USER_VIEW_SEATS];      /* enum seat_has */
+    uint64_t said_ns;             /* when the tracked message was sent, or 0 if none has been */
+    uint32_t sender;              /* the sender's seat, counted from 0 */
+    uint8_t has[USER_VIEW_SEATS]; /* enum seat_has */
 };
 
 struct crowd_sight {
-    uint32_t client; /* the first one whose connections stay; 0: there is none */
-    uint32_t came;   /* whose turn to connect has come */
-    bool location;   /* op=location: it has phones, and no rooms */
+    uint32_t client; /* the first client with long-lived connections, or 0 */
+    uint32_t came;   /* connections that have started to connect */
+    bool location;   /* With op=location, `phone` is filled in instead of `room`. */
     struct phone_sight phone;
     struct room_sight room;
 };

@@ -1,10 +1,10 @@
-/* The persons of a client with people=: their addresses, and whose turn it is.  See users.h. */
+/* Assigns addresses and requests to the users of a client with people=. See users.h. */
 #include "sim/client/users.h"
 
 #include "sim/net/address.h"
 
-#define BLOCK_BITS 20u   /* of the addresses of one client: people= is at most a million */
-#define BLOCKS     1980u /* up to 224.0.0.0, where the addresses of hosts end */
+#define BLOCK_BITS 20u   /* Each client gets one address block, and people= is at most a million. */
+#define BLOCKS     1980u /* The blocks end at 224.0.0.0, where host addresses end. */
 
 uint32_t people_count(const struct world *world, uint32_t id)
 {
@@ -34,7 +34,7 @@ uint32_t people_address(struct world *world, uint32_t id, uint32_t number)
            (number - 1) % count + 1;
 }
 
-/* --- turns ------------------------------------------------------------------------------------ */
+/* --- Assigning requests to users -------------------------------------------------------------- */
 
 static struct row_links resting_links(const struct world *world, const struct client *c)
 {
@@ -54,7 +54,8 @@ static uint32_t person_new(struct world *world, struct client *c)
     return c->people.persons.count;
 }
 
-/* Who has not asked yet comes first.  When all wait for an answer, they ask once more in turn. */
+/* Prefers a user who has not sent a request yet, then an idle one. If all users are waiting for
+ * responses, picks one by round robin. */
 static uint32_t person_next(struct world *world, struct client *c, uint32_t count)
 {
     if (c->people.persons.count < count)
@@ -101,7 +102,7 @@ void people_changed(struct world *world, uint32_t id)
     }
 }
 
-/* --- connections ------------------------------------------------------------------------------ */
+/* --- Connections ------------------------------------------------------------------------------ */
 
 void people_stir(struct world *world, struct client *c, uint32_t person)
 {

@@ -1,9 +1,9 @@
 /*
- * people=N: a client that stands for N persons, numbered from 1.
+ * Models the individual users of a client with people=N, numbered from 1.
  *
- * Of a crowd the n-th connection is the n-th person's.  With op=http a request is of the person who
- * has rested longest, and waits for a connection of that person: the n-th target is the n-th
- * person's.
+ * With long-lived connections, connection n belongs to user n. With op=http, each request is
+ * assigned to the user who has been idle longest and waits for one of that user's connections.
+ * Target n holds the connections of user n.
  */
 #ifndef SIM_CLIENT_USERS_H
 #define SIM_CLIENT_USERS_H
@@ -12,10 +12,10 @@
 
 struct person {
     struct browser browser;
-    uint64_t session;  /* of TLS, kept for the next connection; 0 none */
-    uint32_t requests; /* that have not ended */
+    uint64_t session;  /* TLS session to resume on the next connection, or 0 */
+    uint32_t requests; /* requests in progress */
     uint32_t next_resting, next_stirred;
-    uint32_t stirred; /* 1: it stands among the stirred */
+    uint32_t stirred; /* 1 while the user is in the queue of changed users */
 };
 
 static inline struct person *person_at(const struct world *world, const struct client *c,
@@ -24,19 +24,24 @@ static inline struct person *person_at(const struct world *world, const struct c
     return vector_at_sized(&world->region, &c->people.persons, person - 1, sizeof(struct person));
 }
 
-/* How many it stands for; 0: it has no people=, or its operation knows none. */
+/* Returns the number of users, or 0 if people= is not set or does not apply to the operation. */
 uint32_t people_count(const struct world *world, uint32_t id);
-/* Of the n-th person, counted round and round; 0: the client has its machine's address. */
+/* Returns the address of user `number`, wrapping around at the user count. Returns 0 if the
+ * client uses its machine's address. */
 uint32_t people_address(struct world *world, uint32_t id, uint32_t number);
-/* Whose the next request is; 0: the region is full.  people_rest: it has ended. */
+/* people_take returns the user for the next request, or 0 if the region is full. Call
+ * people_release when that request ends. */
 uint32_t people_take(struct world *world, uint32_t id);
 void people_rest(struct world *world, uint32_t id, uint32_t person);
-/* The person's requests or connections changed: pool_settle looks at those only. */
+/* Marks a user whose requests or connections have changed. pool_settle examines only marked
+ * users. */
 void people_stir(struct world *world, struct client *c, uint32_t person);
-uint32_t people_next_stirred(struct world *world, struct client *c); /* 0: none is left */
-/* There are fewer people or connections than it has: this one of the person is not kept. */
+/* Returns 0 if none is left. */
+uint32_t people_next_stirred(struct world *world, struct client *c);
+/* Returns whether this user's connection should be closed because the client exceeds its number
+ * of users or connections. */
 bool people_have_too_many(const struct world *world, uint32_t id, uint32_t person);
 void people_changed(struct world *world, uint32_t id);
-void people_forget(struct world *world, uint32_t id); /* the process is gone */
+void people_forget(struct world *world, uint32_t id); /* Called when the process exits. */
 
 #endif

@@ -1,23 +1,23 @@
-/* What a client keeps of its visitors (users.h). */
+/* The state that a client keeps for its simulated users (users.h). */
 #ifndef SIM_CLIENT_USERS_STATE_H
 #define SIM_CLIENT_USERS_STATE_H
 
 #include "sim/engine/row_list.h"
 #include "sim/engine/world.h"
 
-/* What a visitor keeps from connection to connection. */
+/* The cookies that a user keeps across connections. */
 struct browser {
-    uint32_t cookie; /* of a balancer */
-    uint32_t login;  /* of the session cookie; 0 none */
+    uint32_t cookie; /* the load balancer's cookie */
+    uint32_t login;  /* the session cookie's login, or 0 */
 };
 
 struct people {
-    struct vector persons; /* struct person: those that have asked so far */
+    struct vector persons; /* struct person, for the users who have sent a request so far */
     struct row_list resting, stirred;
-    uint32_t count;   /* that its requests are of; 0: of nobody in particular */
-    uint32_t turn;    /* when none rests */
-    uint32_t opening; /* whose connection is being opened */
-    uint32_t block;   /* of its addresses, from 1; 0: it has none yet */
+    uint32_t count;   /* number of users, or 0 if requests are not assigned to users */
+    uint32_t turn;    /* round-robin position, used when no user is idle */
+    uint32_t opening; /* the user whose connection is being opened */
+    uint32_t block;   /* its address block, from 1, or 0 if none is assigned yet */
 };
 
 #endif

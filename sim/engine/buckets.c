@@ -1,4 +1,4 @@
-/* The buckets of a histogram, as an exporter tells them. */
+/* Converts a histogram to Prometheus buckets. */
 #include "sim/engine/buckets.h"
 
 #include "sim/engine/histogram.h"

@@ -1,10 +1,13 @@
-/* The total time for which a pool's units have been in use, from which a reader derives a mean. */
+/*
+ * Accumulates the total time for which a pool's units have been in use, so that a reader can
+ * compute the mean utilization.
+ */
 #ifndef SIM_ENGINE_BUSY_TIME_H
 #define SIM_ENGINE_BUSY_TIME_H
 
 #include <stdint.h>
 
-/* A zeroed one is idle.  The arithmetic wraps on purpose. */
+/* A zeroed struct represents an idle pool. The arithmetic wraps on purpose. */
 struct busy_time {
     uint64_t in_use;
     uint64_t offset_ns; /* the sum of all release times minus that of all acquisition times */

@@ -1,11 +1,11 @@
-/* The log of a component: a ring of lines. */
+/* Keeps each component's log in a ring buffer of lines, and folds repeated lines. */
 #include "sim/engine/world.h"
 
 #include <string.h>
 
-#define LOG_BYTES  224 /* HAProxy's longest lines fit, and a ring stays within 16 KiB */
+#define LOG_BYTES  224 /* HAProxy's longest lines fit, and a ring stays within 16 KiB. */
 #define JOINED_NS  (10 * SECOND_NS)
-#define LOOKED_FOR 8u /* among so many lines is one looked for that comes again */
+#define LOOKED_FOR 8u /* how many recent lines are searched for a repeat */
 
 struct log_entry {
     uint64_t time_ns, last_ns, again;

@@ -1,4 +1,4 @@
-/* Lists of dependencies. */
+/* Builds the list of a component's dependencies. */
 #include "sim/engine/depend.h"
 
 void dependencies_of(const struct world *world, uint32_t id, struct dependencies *on)
@@ -18,7 +18,7 @@ static void put(struct dependencies *on, struct dependency part)
         on->at[on->count++] = part;
 }
 
-/* Sentinels and maps of slots may still name a part that was removed. */
+/* Sentinels and slot maps may still refer to a component that was removed. */
 static uint32_t if_there(const struct world *world, uint32_t id)
 {
     return id && component_at(world, id)->kind != KIND_NONE ? id : 0;

@@ -1,15 +1,16 @@
 /*
- * What a part needs of others to do its work, as its settings say now.
+ * Describes which other components a component depends on, according to its current settings.
  *
- * A part has needs, numbered from 0.  Of the parts that are listed for one need any is enough; all
- * needs must be met, but for the optional ones: without them it answers all the same.
+ * A component has requirements (`need`), numbered from 0. Any one of the components listed for a
+ * requirement satisfies it. All requirements must be satisfied except the optional ones, without
+ * which the component still responds.
  */
 #ifndef SIM_ENGINE_DEPEND_H
 #define SIM_ENGINE_DEPEND_H
 
 #include "sim/engine/world.h"
 
-#define DEPENDENCIES_MAX 256 /* a balancer has up to 128 servers, each with a stand-in */
+#define DEPENDENCIES_MAX 256 /* A balancer has up to 128 servers, each with a standby. */
 
 struct dependency {
     uint32_t part;
@@ -21,12 +22,14 @@ struct dependencies {
     uint32_t count;
 };
 
-/* The dependencies of a part: none when its kind has no such thing. */
+/* Lists a component's dependencies. The list is empty if its kind defines none. */
 void dependencies_of(const struct world *world, uint32_t id, struct dependencies *on);
 
-/* For a kind's own function.  Adds a part (0: nothing) and who stands in at its address. */
+/* For use in a kind's `depends` callback. Adds a component (0 is ignored) and the standby that
+ * can take over its address. */
 void dependency_add(const struct world *world, struct dependencies *on, struct dependency part);
-/* The same with its copies, and what it copies: somebody promotes one of them. */
+/* Adds a component together with its replicas and its primary, because any of them may be
+ * promoted. */
 void dependency_add_copies(const struct world *world, struct dependencies *on,
                            struct dependency part);
 

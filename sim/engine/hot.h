@@ -1,8 +1,8 @@
-/* Where the compiler puts a function: the path of one request has to fit the instruction cache. */
+/* Inlining hints, which keep the code path of a request small enough for the instruction cache. */
 #ifndef SIM_ENGINE_HOT_H
 #define SIM_ENGINE_HOT_H
 
-/* Kept out of the hot paths, whose registers it would take. */
+/* Keeps a function out of line, so that it does not use up registers in a hot path. */
 #define COLD __attribute__((noinline))
 #define HOT  static inline __attribute__((always_inline))
 

@@ -1,4 +1,4 @@
-/* The metrics of components. */
+/* Looks up and reads the metrics of components. */
 #include "sim/engine/world.h"
 
 bool metric_read(struct world *world, uint32_t id, unsigned metric, struct value *value)
@@ -14,7 +14,8 @@ bool metric_read(struct world *world, uint32_t id, unsigned metric, struct value
     return true;
 }
 
-/* Screens ask thousands of times a second: most names differ in their first letter. */
+/* Screens call this thousands of times per second, so it compares the first letter first, which
+ * rules out most names. */
 int metric_find(const struct kind *kind, const char *name)
 {
     for (int i = 0; i < kind_metric_count(kind); i++)

@@ -1,16 +1,20 @@
-/* Values of parameters that are lists, 1s,200ms: kept once each, for as long as the world is. */
+/*
+ * Parses and stores list-valued parameters, such as 1s,200ms. Each distinct list is stored once,
+ * for the lifetime of the world.
+ */
 #include <string.h>
 
 #include "sim/engine/need.h"
 #include "sim/engine/world.h"
 
-/* No number of a parameter has these two bits so: it is at most INT64_MAX, or all ones. */
+/* No scalar value has these top two bits, because a scalar is either at most INT64_MAX or all
+ * ones. */
 #define LIST_MARK (2ull << 62)
 #define NO_WHOLE  LIST_MARK
 
 struct list {
     uint64_t count;
-    uint64_t whole; /* 1,500 may be one number, too */
+    uint64_t whole; /* the value as a single number, because 1,500 is ambiguous */
     uint64_t items[PARAMETER_LIST_MOST];
 };
 
@@ -38,7 +42,8 @@ static bool list_keep(struct world *world, const struct list *list, uint64_t *nu
     return kept != NULL;
 }
 
-/* 1,000: no item of a list begins so. */
+/* Detects a thousands separator, as in 1,000. No list item starts with 0 followed by another
+ * digit. */
 static bool is_grouped(const char *words)
 {
     for (; (words = strstr(words, ",0")) != NULL; words++)

@@ -1,4 +1,4 @@
-/* The settings of Kubernetes's probes: rows of every process, behind those of restart.h. */
+/* The parameters of Kubernetes probes. Every process has these rows, after those of restart.h. */
 #ifndef SIM_ENGINE_PROBE_PARAMETERS_H
 #define SIM_ENGINE_PROBE_PARAMETERS_H
 
@@ -11,12 +11,13 @@ enum probe_setting {
     PROBE_DELAY,
     PROBE_SETTINGS
 };
-/* The pages; the settings of all; those of each type; the grace. */
+/* The rows are, in order: each probe's target, the shared settings, the overrides of each probe
+ * type, and the grace period. */
 #define PROBE_ROW_OF_ALL(setting)   (PROBE_TYPES + (unsigned)(setting))
 #define PROBE_ROW_OF(type, setting) (PROBE_ROW_OF_ALL(setting) + ((type) + 1u) * PROBE_SETTINGS)
 #define PROBE_ROW_GRACE             PROBE_ROW_OF(PROBE_TYPES, 0)
 #define PROBE_ROWS                  (PROBE_ROW_GRACE + 1)
-#define PROBE_SAME                  UINT64_MAX /* a type's setting is that of all */
+#define PROBE_SAME                  UINT64_MAX /* The probe type uses the shared setting. */
 
 /* clang-format off */
 #define PROBE_DAY_NS (86400 * SECOND_NS)

@@ -1,12 +1,12 @@
-/* What each process had counted when it was started last. */
+/* Saves the values that each process's counters had at its last restart. */
 #include "sim/engine/process_counters.h"
 
 #include "sim/engine/buckets.h"
 
-/* world->counted, by the component. */
+/* An element of world->counted, which is indexed by component. */
 struct counted {
-    ref before;     /* i64[count], 0: it was started once */
-    uint32_t count; /* one for each metric; behind them those of histograms, BUCKETS each */
+    ref before;     /* int64_t[count], or 0 if the process has never restarted */
+    uint32_t count; /* one per metric, followed by BUCKETS for each histogram */
 };
 
 static struct counted *counted_of(const struct world *world, uint32_t id)

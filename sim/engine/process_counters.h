@@ -1,20 +1,21 @@
 /*
- * What a process has counted since it was started last.
+ * Makes counters restart from 0 with their process, as seen by a monitor.
  *
- * Metrics of the lab go on over a restart.  A real process counts from 0 again, and so does what an
- * exporter tells of it.  Only a world with a monitor keeps what there was at each restart.
+ * The simulator's own metrics keep counting across a restart, but a real process starts from 0, and
+ * so do the values that its exporter reports. The value of each counter is therefore saved at a
+ * restart, though only in a world that has a monitor.
  */
 #ifndef SIM_ENGINE_PROCESS_COUNTERS_H
 #define SIM_ENGINE_PROCESS_COUNTERS_H
 
 #include "sim/engine/world.h"
 
-/* Its process was started again just now. */
+/* Saves the counters of a process that has just restarted. */
 void counted_begin(struct world *world, uint32_t id);
-/* What a counter had then, or a bucket (from 1 on) of a histogram: 0 for a process that was started
- * once. */
+/* Returns the value that a counter, or a histogram bucket (numbered from 1), had at the last
+ * restart. Returns 0 if the process has never restarted. */
 int64_t counted_before(const struct world *world, uint32_t id, unsigned metric, unsigned bucket);
-/* It is removed. */
+/* Frees the saved counters of a removed component. */
 void counted_forget(struct world *world, uint32_t id);
 
 #endif

@@ -33,8 +33,8 @@ struct resource {
      * earlier totals gets an average from it, where `used` would flicker between 0 and `limit`. */
     uint64_t busy_ns;
     bool has_busy_ns;
-    /* Tells apart the resources of one type that have a `busy_ns`, such as the pools of a server.
-     * Unlike the place in the list, it stays the same while others come and go. */
+    /* Distinguishes resources of the same type that have a `busy_ns`, such as the pools of a
+     * server. Unlike the index in the list, it stays the same while other resources come and go. */
     uint8_t instance;
     uint32_t peer; /* The component that a pool connects to, or 0. */
 };

@@ -1,26 +1,27 @@
-/* A process that has ended is started again: the waits of systemd, Docker and Kubernetes. */
+/* Implements the restart policies and backoff delays of systemd, Docker and Kubernetes. */
 #include <string.h>
 
 #include "sim/engine/ready.h"
 #include "sim/engine/restart_job.h"
 
 enum { WHEN_NO, WHEN_ALWAYS, WHEN_ON_FAILURE, WHEN_UNLESS_STOPPED };
-enum { HAND_STOPS = 1, HAND_RESTARTS };                /* restart.by_hand */
+enum { HAND_STOPS = 1, HAND_RESTARTS };                /* values of restart.by_hand */
 enum { DUE_RESTART, DUE_STOP_TIMEOUT, DUE_NODE_LOST }; /* u32[2] of RESTART_EVENT */
 enum { BY_SYSTEMD, BY_DOCKER, BY_KUBERNETES };
 
-/* moby, restartmanager.go */
+/* From moby's restartmanager.go. */
 #define DOCKER_FIRST_NS (100 * MS_NS)
 #define DOCKER_MOST_NS  (60 * SECOND_NS)
 #define DOCKER_CALM_NS  (10 * SECOND_NS)
 #define DOCKER_STOP_NS  (10 * SECOND_NS) /* the default of `docker stop --timeout` */
-/* kubelet.go, flowcontrol/backoff.go */
+/* From Kubernetes's kubelet.go and flowcontrol/backoff.go. */
 #define KUBELET_FIRST_NS (10 * SECOND_NS)
 #define KUBELET_MOST_NS  (300 * SECOND_NS)
 #define KUBELET_CALM_NS  (600 * SECOND_NS)
 #define STOP_MOST_NS     (90 * SECOND_NS) /* systemd's DefaultTimeoutStopSec */
-#define PAUSED_NS        (100 * MS_NS) /* a paused process does not crash: so much later it may */
-#define START_NS         MS_NS         /* no fork and exec is quicker */
+/* A paused process cannot crash, so the crash is retried after this delay. */
+#define PAUSED_NS (100 * MS_NS)
+#define START_NS  MS_NS /* the minimum time for fork and exec */
 
 unsigned restart_first_row(const struct kind *kind)
 {
@@ -30,7 +31,8 @@ unsigned restart_first_row(const struct kind *kind)
     return has ? count - RESTART_PARAMETERS : count;
 }
 
-/* From the file: it may have been set while the process was down. */
+/* Reads the configured value rather than the running one, because it may have been set while the
+ * process was down. */
 static uint64_t file_setting(const struct world *world, uint32_t id, unsigned which)
 {
     const struct kind *kind = component_kind(world, id);
@@ -267,7 +269,8 @@ static void go_duration_append(struct text *text, uint64_t ns)
     text_add_char(text, 's');
 }
 
-/* A line of who looks after it: @ is the part's name, # a count, ~ the wait. */
+/* Writes a supervisor's log line. In the template, @ is the component's name, # is the restart
+ * count and ~ is the delay. */
 static void say(struct world *world, uint32_t id, const char *words)
 {
     const struct restart *restart = restart_of(world, id);

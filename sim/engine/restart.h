@@ -1,10 +1,10 @@
 /*
- * Who starts a process again when it has ended: systemd, Docker or Kubernetes.
+ * Restarts a process after it exits, as systemd, Docker or Kubernetes would.
  *
- * A kind with a process ends its table of parameters with RESTART_PARAMETER_ROWS(how many it has
- * itself) and that of its metrics with RESTART_METRIC_ROWS, and adds RESTART_PARAMETERS to its
- * count of parameters.  Its `changed` never hears of these rows.  The rest follows from
- * component_signal and component_exit.
+ * A kind that has a process ends its parameter table with RESTART_PARAMETER_ROWS(number of its own
+ * parameters), ends its metric table with RESTART_METRIC_ROWS, and adds RESTART_PARAMETERS to its
+ * parameter count. Its `changed` callback is never called for these rows. component_signal and
+ * component_exit do the rest.
  */
 #ifndef SIM_ENGINE_RESTART_H
 #define SIM_ENGINE_RESTART_H
@@ -25,11 +25,11 @@ enum restart_parameter {
     RESTART_INTERVAL,
     RESTART_MOST,
     RESTART_STOP_TIMEOUT,
-    RESTART_PROBES, /* the first of probe_parameters.h */
+    RESTART_PROBES, /* the first row of probe_parameters.h */
     RESTART_CONTAINER = RESTART_PROBES + PROBE_ROWS,
     RESTART_PARAMETERS = RESTART_CONTAINER + CONTAINER_ROWS
 };
-#define RESTART_METRICS 5 /* with the CPU of the process */
+#define RESTART_METRICS 5 /* including the process's CPU metric */
 
 /* clang-format off */
 #define RESTART_PARAMETER_ROWS(first)                                                              \
@@ -84,27 +84,27 @@ bool restart_read_count(struct world *world, uint32_t id, struct value *value);
 bool restart_read_wait(struct world *world, uint32_t id, struct value *value);
 bool restart_read_probe_failures(struct world *world, uint32_t id, struct value *value);
 bool restart_read_readiness(struct world *world, uint32_t id, struct value *value);
-/* No value in the first second (sim/machine/cpu_use.c). */
+/* The metric has no value during the first second (sim/machine/cpu_use.c). */
 bool process_read_cpu(struct world *world, uint32_t id, struct value *value);
 
-/* Of each component. */
+/* The supervisor's state for one component. */
 struct restart {
-    uint64_t timer;      /* the event that starts it again; 0: nobody is going to */
-    uint64_t wait_ns;    /* the last wait */
-    uint64_t started_ns; /* of this life */
-    uint64_t window_ns;  /* systemd counts starts from here, ... */
-    uint32_t starts;     /* ... so many */
-    uint32_t in_a_row;   /* restarts since somebody else started it, or it ran for long */
+    uint64_t timer;      /* the pending restart event, or 0 */
+    uint64_t wait_ns;    /* the most recent restart delay */
+    uint64_t started_ns; /* when the current process started */
+    uint64_t window_ns;  /* start of systemd's StartLimitIntervalSec window */
+    uint32_t starts;     /* starts within that window */
+    uint32_t in_a_row;   /* restarts since the last manual start, or since a long enough run */
     uint32_t count;
-    uint8_t by_hand;   /* it was told to stop */
-    uint8_t is_own;    /* the start that is under way is a restart */
-    uint16_t exited;   /* how it ended last: its exit status + 1; 0 by a signal */
-    uint64_t crash_ns; /* crash-after: it exits whenever it has run for so long; 0: it does not */
-    uint64_t crash;    /* the event of that */
+    uint8_t by_hand;   /* It is being stopped or restarted manually. */
+    uint8_t is_own;    /* The start in progress is an automatic restart. */
+    uint16_t exited;   /* the last exit status plus 1, or 0 after a signal */
+    uint64_t crash_ns; /* crash-after: it exits after each run of this length; 0 disables this */
+    uint64_t crash;    /* the pending crash event */
     uint32_t probe_failures;
-    uint32_t probes;       /* place + 1 of what the kubelet keeps of it (sim/probe); 0: nothing */
-    uint16_t unready;      /* sim/engine/ready.h */
-    uint16_t unhealthy;    /* it is ended because a probe failed */
+    uint32_t probes;       /* index + 1 of its kubelet state (sim/probe), or 0 */
+    uint16_t unready;      /* See sim/engine/ready.h. */
+    uint16_t unhealthy;    /* It is being terminated because a probe failed. */
     uint8_t in_deployment; /* a Deployment manages it (sim/kubernetes) */
     uint8_t terminating;   /* its pod was deleted */
     uint8_t keeps_policy;  /* the SIGTERM being delivered is not a manual stop */
@@ -114,30 +114,31 @@ struct restart {
 /* Kubernetes's node-monitor-grace-period: a node that is silent for this long is unreachable. */
 #define NODE_GRACE_NS (50 * SECOND_NS)
 
-#define RESTART_EVENT        3 /* of the kind `world` */
+#define RESTART_EVENT        3 /* an event of the `world` component */
 #define RESTART_EVENT_CRASH  20
-#define RESTART_EVENT_PROBES 21 /* u32[0] has started or ended: for sim/probe */
+#define RESTART_EVENT_PROBES 21 /* Notifies sim/probe that u32[0] has started or exited. */
 
-/* How many of a kind's parameters are its own: those before the rows above. */
+/* Returns the number of a kind's own parameters, which precede the restart rows. */
 unsigned restart_first_row(const struct kind *kind);
-/* Is `restart` other than no? */
+/* Returns whether the `restart` policy is anything but `no`. */
 bool restart_is_set(const struct world *world, uint32_t id);
 bool restart_is_waiting(const struct world *world, uint32_t id);
-/* Does a kubelet supervise the process?  If so, `restart` and `restart_by` default to always and
- * kubernetes. */
+/* Returns whether a kubelet supervises the process. If so, `restart` and `restart_by` default to
+ * always and kubernetes. */
 bool restart_is_pod(const struct world *world, uint32_t id);
 
-/* A person stops it: the end that follows, or the wait that it is in, leads to no start. */
+/* Records a manual stop, which cancels any pending restart and prevents one after the coming
+ * exit. */
 void restart_by_hand(struct world *world, uint32_t id);
 
-/* A row of probe_parameters.h. */
+/* Returns the value of a row of probe_parameters.h. */
 uint64_t restart_probe_setting(const struct world *world, uint32_t id, unsigned row);
-/* The page of one of its probes, or "tcp"; NULL: it has none of this type. */
+/* Returns the probe's HTTP path or "tcp", or NULL if the component has no probe of this type. */
 const char *restart_probe(const struct world *world, uint32_t id, enum probe_type type);
 bool restart_is_probed(const struct world *world, uint32_t id);
 /* Sends the kubelet's SIGTERM after a failed probe.  The exit counts as a failure. */
 void restart_unhealthy(struct world *world, uint32_t id);
-/* It exits with status 1 whenever it has run for so long; 0: no more. */
+/* Makes the process exit with status 1 whenever it has run for run_ns. 0 turns this off. */
 void restart_crash_after(struct world *world, uint32_t id, uint64_t run_ns);
 void restart_crash_due(struct world *world, const struct event *event);
 
@@ -146,7 +147,7 @@ void container_notify(struct world *world, uint32_t id, enum container_change ch
 /* The configured value, or 0 if the component's kind has no such parameter. */
 uint64_t container_setting(const struct world *world, uint32_t id, enum container_row row);
 
-/* For component.c and the world's kind. */
+/* Hooks for component.c and the `world` component. */
 void restart_started(struct world *world, uint32_t id);
 void restart_ended(struct world *world, uint32_t id, bool failed);
 void restart_due(struct world *world, const struct event *event);

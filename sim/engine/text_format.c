@@ -4,7 +4,7 @@
 #include <assert.h>
 #include <string.h>
 
-/* --- widths ----------------------------------------------------------------------------------- */
+/* --- Display width ---------------------------------------------------------------------------- */
 
 /* sim/ cannot ask the locale, because a report must have the same bytes on every system.  These are
  * the blocks of Unicode's East Asian Width property that names and translations use. */
@@ -134,7 +134,7 @@ static void append_integer(struct text *text, const struct conversion *c, uint64
     text_add_repeated(text, ' ', c->left ? padding : 0);
 }
 
-/* The branches look equal where long has 64 bits, but it has 32 in the web page. */
+/* The branches look identical where long has 64 bits, but it has 32 in the web build. */
 /* NOLINTBEGIN(bugprone-branch-clone) */
 static int64_t next_signed(va_list *arguments, char size)
 {

@@ -1,4 +1,6 @@
-/* Tables that people read.  Each cell is written in place and padded when the next one starts. */
+/*
+ * Formats human-readable tables. Each cell is written in place and padded when the next one starts.
+ */
 #include "sim/engine/text_table.h"
 
 #include <assert.h>

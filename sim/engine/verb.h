@@ -1,6 +1,6 @@
 /*
- * The verbs that change a world, and what each one does. The rows are in sim/build.def and
- * sim/fault/verbs.def.
+ * Describes the commands (verbs) that change a world, and the effect of each. The table's rows are
+ * in sim/build.def and sim/fault/verbs.def.
  */
 #ifndef SIM_ENGINE_VERB_H
 #define SIM_ENGINE_VERB_H
@@ -18,7 +18,7 @@ enum verb_effect {
     EFFECT_RECOVERY, /* Ends a fault or repairs its damage. */
 };
 
-/* What the words after a verb name. */
+/* The type of target that a verb's arguments name. */
 enum verb_target {
     ACTS_ON_ANY,
     ACTS_ON_CLIENT,
@@ -42,7 +42,7 @@ enum {
     VERB_LATENT = 64, /* The fault harms nothing until another event runs into it. */
 };
 
-/* A row of the table of such commands: parser, help and completion read it. */
+/* One row of the command table, which the parser, help and completion all use. */
 struct verb {
     const char *name;
     const char *usage;
@@ -55,7 +55,7 @@ struct verb {
     const char *undone_by; /* The verb that reverses this one, or NULL. */
     const char *neutral;   /* The amount that ends the fault, as in `burn app-1 0%`, or NULL. */
 };
-extern const struct verb verbs[]; /* ends with a NULL name */
+extern const struct verb verbs[]; /* ends with a row whose name is NULL */
 const struct verb *verb_find(const char *name);
 /* Whether `name` is a verb with any of these flags. */
 bool verb_has(const char *name, uint32_t flags);

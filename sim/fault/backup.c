@@ -1,4 +1,4 @@
-/* What people do with a database's copies: promote, dump, base-backup, restore. */
+/* Implements the database commands `promote`, `dump`, `base-backup` and `restore`. */
 #include "sim/fault/fault.h"
 
 #include <string.h>
@@ -30,7 +30,8 @@ static bool unexpected(const struct command *command, unsigned word, struct erro
                      fault_usage(command));
 }
 
-/* The word is KEY=VALUE: `value` is the command with only VALUE there. */
+/* Returns whether the argument starts with `key`. If so, `value` becomes a copy of the command
+ * in which that argument is only the text after the key. */
 static bool has_key(const struct command *command, unsigned word, const char *key,
                     struct command *value)
 {
@@ -41,7 +42,7 @@ static bool has_key(const struct command *command, unsigned word, const char *ke
     return true;
 }
 
-/* A person's tool has to reach the process. */
+/* An admin tool needs a database that is running and accepts queries. */
 static bool answers(const struct world *world, const struct command *command, uint32_t id,
                     struct error *error)
 {

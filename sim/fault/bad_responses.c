@@ -1,5 +1,6 @@
 /*
- * A server that runs and answers badly: with errors (fail-answers), or late (slow-answers).
+ * Implements the faults that make a running server return errors (`fail-answers`) or respond late
+ * (`slow-answers`).
  */
 #include "sim/fault/fault.h"
 
@@ -7,17 +8,17 @@
 
 #include "sim/server/server.h"
 
-/* The one KEY=VALUE that a verb takes. */
+/* The single KEY=VALUE option that a command accepts. */
 struct option {
-    const char *key; /* with its = */
+    const char *key; /* including the = */
     enum unit unit;
     uint64_t least, most;
     const char *least_words, *most_words;
-    uint64_t initial; /* 0: it must be given */
+    uint64_t initial; /* the default, or 0 if the option is required */
 };
 
 struct spoil {
-    uint32_t server; /* 0: it was removed before its fault ended */
+    uint32_t server; /* 0 if the server was removed before the fault ended */
     uint64_t share, value;
 };
 
@@ -34,7 +35,7 @@ static bool option_read(const struct command *command, unsigned word, const stru
                      option->most_words);
 }
 
-/* NAME SHARE [KEY=VALUE] [for D]; schedules the end. */
+/* Parses NAME SHARE [KEY=VALUE] [for D] and schedules the end of the fault. */
 static bool spoil_read(struct world *world, const struct command *command,
                        const struct option *option, struct spoil *spoil, struct error *error)
 {

@@ -1,5 +1,7 @@
-/* What people do to a database: long-transaction, alter-table, lock-table, drop-table,
- * kill-backend. */
+/*
+ * Implements the database faults `long-transaction`, `alter-table`, `lock-table`, `drop-table` and
+ * `kill-backend`.
+ */
 #include "sim/fault/fault.h"
 
 #include "sim/sql/admin_session.h"
@@ -22,7 +24,7 @@ static uint32_t need_database(struct world *world, const struct command *command
     return component->paused ? error_set(error, ERROR_IS_PAUSED, 1, component->name) : id;
 }
 
-/* What stands behind `key=` in the word; NULL: it has another key. */
+/* Returns the text after `key=`, or NULL if the argument has a different key. */
 static const char *value_of(const char *word, const char *key)
 {
     char written[32];
@@ -31,7 +33,7 @@ static const char *value_of(const char *word, const char *key)
     return word[bytes] == '=' && text_same_key(written, key) ? word + bytes + 1 : NULL;
 }
 
-/* A plain number has the unit of the real setting. */
+/* A number without a unit is read in the unit of the real setting. */
 static bool duration_read(const char *words, enum unit unit, uint64_t *ns, struct error *error)
 {
     uint64_t times = unit == UNIT_MS ? MS_NS : 1;

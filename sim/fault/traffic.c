@@ -1,4 +1,4 @@
-/* The words of spike, day and rush. */
+/* Parses and runs the traffic commands `spike`, `day` and `rush`. */
 #include "sim/fault/fault.h"
 
 #include <string.h>
@@ -9,7 +9,7 @@
 #define FACTOR_MOST (1000 * FACTOR_ONE)
 #define RUSH_MOST   1000000
 
-/* A time that follows the first words: `key D` or `key=D`. */
+/* A duration option after the positional arguments: `key D` or `key=D`. */
 struct option {
     const char *key;
     uint64_t *value_ns;

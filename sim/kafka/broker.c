@@ -1,4 +1,4 @@
-/* The life of a Kafka broker's process, and its kind. */
+/* Implements a Kafka broker's process lifecycle and periodic work, and defines the `kafka` kind. */
 #include "sim/kafka/broker.h"
 
 #include "sim/engine/hot.h"
@@ -8,10 +8,10 @@
 #include "sim/net/tcp/tcp.h"
 
 #define BACKLOG    50
-#define HEAP_BYTES (512ull << 20)    /* half of -Xmx1G, which its start script asks for */
+#define HEAP_BYTES (512ull << 20)    /* half of the -Xmx1G in Kafka's start script */
 #define BEAT_NS    (2 * SECOND_NS)   /* broker.heartbeat.interval.ms */
 #define CLEAN_NS   (300 * SECOND_NS) /* log.retention.check.interval.ms */
-#define LEAVE_NS   (5 * SECOND_NS)   /* for a controller that does not answer a broker that ends */
+#define LEAVE_NS   (5 * SECOND_NS)   /* how long a stopping broker waits for the controller */
 
 void kafka_broker_news(struct world *world, struct kafka_broker *b, uint32_t place,
                        enum kafka_broker_audience whom)
@@ -40,7 +40,7 @@ static struct payload life_of(const struct world *world, uint32_t id)
     return (struct payload){.u32 = {component_at(world, id)->life}};
 }
 
-/* --- start ------------------------------------------------------------------------------------ */
+/* --- Startup ---------------------------------------------------------------------------------- */
 
 static void opens(struct world *world, uint32_t id)
 {
@@ -57,7 +57,7 @@ static void opens(struct world *world, uint32_t id)
     world_after(world, KAFKA_BROKER_TICK_NS, id, KAFKA_BROKER_EVENT_TICK, &life);
 }
 
-/* What is added is up at once. */
+/* A newly added broker is up immediately. A restarted one waits for `startup`. */
 static void starts(struct world *world, uint32_t id)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
@@ -88,7 +88,7 @@ COLD static void booted(struct world *world, uint32_t id)
     component_log(world, id, "[KafkaRaftServer] Kafka Server started");
 }
 
-/* --- end -------------------------------------------------------------------------------------- */
+/* --- Shutdown --------------------------------------------------------------------------------- */
 
 static void gone(struct world *world, uint32_t id, bool power)
 {
@@ -117,7 +117,8 @@ void kafka_broker_halt(struct world *world, uint32_t id)
     gone(world, id, false);
 }
 
-/* It says so to the controller, which lets others lead; then it syncs its files and exits. */
+/* Starts a controlled shutdown. The broker notifies the controller, which moves leadership
+ * elsewhere, and then it syncs its files and exits. */
 static void ends(struct world *world, uint32_t id)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
@@ -140,7 +141,7 @@ COLD static void exits(struct world *world, uint32_t id)
     gone(world, id, false);
 }
 
-/* As the metadata that came knows it; all zero before any came. */
+/* Returns this broker's entry in the committed metadata, or zeros if it has no metadata yet. */
 static struct log_node own_node(const struct world *world, const struct kafka_broker *b)
 {
     return b->now == 0 ? (struct log_node){0} : *log_node_at(world, b->now, b->node);
@@ -151,7 +152,8 @@ static bool is_fenced(const struct world *world, const struct kafka_broker *b)
     return b->node == 0 || own_node(world, b).fenced != 0;
 }
 
-/* False: its process is gone. */
+/* Continues a controlled shutdown once the broker is fenced or the wait times out. Returns false
+ * if the process has exited. */
 static bool ends_when_let(struct world *world, uint32_t id)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
@@ -166,9 +168,10 @@ static bool ends_when_let(struct world *world, uint32_t id)
     return false;
 }
 
-/* --- each tenth of a second ------------------------------------------------------------------- */
+/* --- The 100 ms tick -------------------------------------------------------------------------- */
 
-/* To the controller: each two seconds, and at once while it is not taken in. */
+/* Sends a heartbeat to the controller every two seconds, and on every tick until the metadata
+ * reflects the broker's current state. */
 static void beats(struct world *world, uint32_t id)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
@@ -211,7 +214,7 @@ COLD static void ticks(struct world *world, uint32_t id)
     world_after(world, KAFKA_BROKER_TICK_NS, id, KAFKA_BROKER_EVENT_TICK, &life);
 }
 
-/* --- events ----------------------------------------------------------------------------------- */
+/* --- Events ----------------------------------------------------------------------------------- */
 
 static void happens(struct world *world, uint32_t id, unsigned what, const struct payload *payload)
 {
@@ -242,7 +245,7 @@ static void happens(struct world *world, uint32_t id, unsigned what, const struc
     }
 }
 
-/* The last thing that each event does: fetches that waited for what is new are answered. */
+/* Runs at the end of every event, and responds to the fetches that were waiting for new data. */
 static void settles(struct world *world, uint32_t id)
 {
     if (kafka_broker_of(world, id)->news != 0 &&
@@ -270,7 +273,7 @@ static void kafka_socket(struct world *world, uint32_t id, uint32_t connection,
     settles(world, id);
 }
 
-/* SIGCONT: what came due meanwhile, in its order. */
+/* Handles SIGCONT by running the events that came due during the pause, in order. */
 static void thaws(struct world *world, uint32_t id)
 {
     process_resume(world, id);
@@ -302,7 +305,7 @@ static void kafka_signal(struct world *world, uint32_t id, enum signal signal)
     }
 }
 
-/* --- its settings ----------------------------------------------------------------------------- */
+/* --- Settings --------------------------------------------------------------------------------- */
 
 /* Partitions can only be added. */
 static bool partitions_check(const struct world *world, uint32_t id, uint64_t wanted,
@@ -348,7 +351,7 @@ static void kafka_init(struct world *world, uint32_t id)
 
 static void kafka_changed(struct world *world, uint32_t id, unsigned parameter)
 {
-    kafka_broker_share_settings(world, id, parameter); /* they are read when they are needed */
+    kafka_broker_share_settings(world, id, parameter); /* Settings are read when they are needed. */
 }
 
 static void kafka_removed(struct world *world, uint32_t id)
@@ -364,9 +367,10 @@ static void kafka_removed(struct world *world, uint32_t id)
     vector_clear(&world->region, &b->missed);
 }
 
-/* --- for people ------------------------------------------------------------------------------- */
+/* --- Status for display ----------------------------------------------------------------------- */
 
-/* Too few are in sync for what min.insync.replicas asks: acks=all waits. */
+/* Returns whether a partition led here has fewer in-sync replicas than min.insync.replicas,
+ * which blocks acks=all writes. */
 static bool kafka_is_full(const struct world *world, uint32_t id)
 {
     const struct kafka_broker *b = kafka_broker_of(world, id);

@@ -1,11 +1,14 @@
 /*
- * The kind `kafka`: a Kafka broker that is a controller, too (KRaft), with one topic.
+ * The `kafka` component: a Kafka broker that is also a KRaft controller, with one topic.
  *
- * Brokers with the same join= are a cluster.  The controllers agree by Raft on the metadata: who
- * lives, and who leads each partition (quorum.c, controller.c).  A leader appends what producers
- * bring, and followers fetch it (leader.c, follower.c).  A log lies in files that nobody syncs
- * before the answer (replica.c).  Sources: Kafka 4.0 as queue.kafka.* of tests/truth/queue.tsv
- * names it.
+ * Brokers with the same join= form a cluster. The controllers use Raft to agree on the metadata,
+ * which says which brokers are alive and which one leads each partition (quorum.c, controller.c). A
+ * leader appends the records from producers, and followers fetch them (leader.c, follower.c). Logs
+ * are stored in files that are not synced before the response (replica.c). The model follows Kafka
+ * 4.0, as cited by the queue.kafka.* rows of tests/truth/queue.tsv.
+ *
+ * A `place` is a partition index: 0 is __consumer_offsets, and the topic's partitions follow. A
+ * channel is an inbound connection, and a peer is another broker.
  */
 #ifndef SIM_KAFKA_BROKER_H
 #define SIM_KAFKA_BROKER_H
@@ -15,11 +18,11 @@
 #include "sim/kafka/shared.h"
 #include "sim/rabbitmq/message_tracking.h"
 
-/* The order of the rows of parameters (broker_parameters.c). */
+/* In the order of the rows in broker_parameters.c. */
 enum kafka_broker_parameter {
     KAFKA_BROKER_JOIN,
-    KAFKA_BROKER_PARTITIONS, /* from here to KAFKA_BROKER_LAG_TIME_MAX: one value for all brokers of
-                                a cluster */
+    /* From here to KAFKA_BROKER_LAG_TIME_MAX, all brokers of a cluster share one value. */
+    KAFKA_BROKER_PARTITIONS,
     KAFKA_BROKER_REPLICATION_FACTOR,
     KAFKA_BROKER_MIN_INSYNC,
     KAFKA_BROKER_UNCLEAN,
@@ -33,55 +36,56 @@ enum kafka_broker_parameter {
 
 #define KAFKA_BROKER_TICK_NS (100 * MS_NS)
 
-/* --- a replica: one partition's log at one broker --------------------------------------------- */
+/* --- Replicas: one partition's log on one broker ---------------------------------------------- */
 
 enum replica_role { REPLICA_NONE, REPLICA_FOLLOWS, REPLICA_LEADS };
 
 struct kafka_broker_segment {
     uint64_t base; /* offset of its first record */
     uint64_t bytes;
-    uint64_t first_ns, last_ns; /* times of its records */
+    uint64_t first_ns, last_ns; /* timestamps of its first and newest records */
     uint32_t file, unused;
 };
 struct epoch_start {
     uint64_t offset;
     uint32_t epoch, unused;
 };
-/* What comes next from an idempotent producer. */
+/* The next sequence number expected from an idempotent producer. */
 struct sequence {
     uint32_t producer, epoch, next;
 };
-/* What a leader knows of a follower. */
+/* A leader's view of one follower. */
 struct kafka_broker_follower {
-    uint64_t end;       /* it has all before this offset */
-    uint64_t caught_ns; /* when it last had all */
+    uint64_t end;       /* The follower has all records before this offset. */
+    uint64_t caught_ns; /* when it was last fully caught up */
     uint64_t fetch_ns, end_then;
 };
-/* An answer that waits for the high watermark. */
+/* A response that is delayed until the high watermark reaches `end`. */
 struct kafka_broker_wait {
     uint64_t end;
     uint32_t channel, serial;
-    uint32_t tag, number; /* the asker's own, come back */
-    uint32_t type;        /* enum kafka_type of the answer */
+    uint32_t tag, number; /* the requester's values, echoed in the response */
+    uint32_t type;        /* enum kafka_type of the response */
     uint32_t unused;
 };
 
 struct replica {
     uint32_t role;   /* enum replica_role */
-    uint32_t leader; /* a component, 0: none */
+    uint32_t leader; /* a component ID, or 0 if there is no leader */
     uint32_t epoch;
-    uint32_t number;       /* of its next segment */
-    struct vector records; /* uint32_t: from offset `start` on */
+    uint32_t number;       /* counter for naming segment files */
+    struct vector records; /* uint32_t record IDs, from offset `start` on */
     uint64_t start, high;
     struct vector epochs, segments, sequences;
-    /* of a leader */
-    struct vector followers; /* by node - 1 */
+    /* Leader state */
+    struct vector followers; /* indexed by node - 1 */
     struct vector waits;
     uint32_t waits_first;
-    uint32_t isr, asked; /* asked: as it wants it to be, until the controller has said yes */
+    /* `asked` is the ISR requested from the controller, until it is confirmed. */
+    uint32_t isr, asked;
     uint32_t version;
     uint64_t asked_ns;
-    /* of a follower: what it told the leader last */
+    /* Follower state: the offset and epoch in its last fetch request */
     uint64_t told;
     uint32_t told_epoch, unused;
 };
@@ -91,81 +95,87 @@ static inline uint64_t replica_end(const struct replica *r)
     return r->start + r->records.count;
 }
 
-/* --- connections ------------------------------------------------------------------------------ */
+/* --- Connections ------------------------------------------------------------------------------ */
 
 enum kafka_broker_channel_flag {
-    KAFKA_BROKER_CHANNEL_BUSY = 1,    /* what it brought costs CPU time just now */
-    KAFKA_BROKER_CHANNEL_FETCHES = 2, /* a fetch waits for records */
+    KAFKA_BROKER_CHANNEL_BUSY = 1,    /* Its requests are being processed on the CPU. */
+    KAFKA_BROKER_CHANNEL_FETCHES = 2, /* A fetch is waiting for records. */
     KAFKA_BROKER_CHANNEL_BROKER =
-        4 /* a broker fetches on it, whether or not the metadata have its node */
+        4 /* A broker fetches on it, whether or not its node is in the metadata. */
 };
 
-/* Who connected to the broker. */
+/* An inbound connection to the broker. */
 struct kafka_broker_channel {
-    uint32_t socket; /* 0: the row is free */
+    uint32_t socket; /* 0 marks a free slot. */
     uint32_t serial;
     uint32_t flags;
-    uint32_t follower;    /* its node, when it is a broker */
-    struct vector wishes; /* struct kafka_wish by place; offset KAFKA_NO_OFFSET: none */
-    uint64_t until_ns;    /* of the fetch that waits */
-    uint64_t fetch_ns;    /* of a follower's last one */
-    uint32_t version;     /* of the metadata that `follower` was looked up in */
+    uint32_t follower; /* the remote node, if it is a broker */
+    /* struct kafka_fetch_position by partition; KAFKA_NO_OFFSET if not fetched */
+    struct vector wishes;
+    uint64_t until_ns; /* deadline of the waiting fetch */
+    uint64_t fetch_ns; /* time of the follower's last fetch */
+    uint32_t version;  /* the metadata version in which `follower` was looked up */
     uint32_t unused;
-    struct partition_set
-        news; /* wishes that there may be something to say of; of others there is not */
-    /* A follower's wishes.  It rests where it is in sync and has all: a fetch would only renew its
-     * times there, so they are taken from fetch_ns when the rest ends. */
+    /* The fetched partitions that may have something to return. The others have nothing. */
+    struct partition_set news;
+    /* The partitions that a follower fetches. A partition is `resting` while the follower is in
+     * sync and fully caught up on it. A fetch would only refresh its timestamps, so they are
+     * copied from fetch_ns when it leaves that set. */
     struct partition_set moving, resting;
     struct vector unsent; /* struct message: responses that wait for room in the send buffer */
 };
 
-/* A broker of the same cluster, and the connection to it. */
+/* Another broker of the same cluster, and the outbound connection to it. */
 struct kafka_broker_peer {
-    uint32_t component, order; /* order tells it from another one that got its index */
+    /* `order` distinguishes it from a later component with the same ID. */
+    uint32_t component, order;
     uint32_t socket, up;
-    uint32_t life;               /* of its process, when the connection was made */
-    uint32_t fetches;            /* 1: an answer to a fetch is awaited */
-    uint32_t all;                /* 1: the next fetch says all that it wants */
-    uint32_t appended;           /* version of the metadata that it has on its disk */
-    uint32_t voted;              /* 1: for this one, in this term */
-    uint32_t wants_to_stop;      /* as its last heartbeat says */
-    uint64_t asked_ns;           /* since when it is silent though asked; TIME_NEVER: it is not */
-    uint64_t retry_ns;           /* no new connection before */
-    uint64_t heard_ns;           /* an answer about the metadata: a leader needs most of them */
-    uint64_t beat_ns;            /* its last heartbeat as a broker */
-    uint64_t fetch_ns;           /* no fetch before */
-    uint32_t counted;            /* 1: `follows` and `untold` are up to date */
-    uint32_t follows;            /* partitions that it leads, and this one follows */
-    struct partition_set untold; /* those of them that the next fetch may have to name */
+    uint32_t life;          /* its process generation when the connection was opened */
+    uint32_t fetches;       /* 1 while a fetch response is outstanding */
+    uint32_t all;           /* 1 if the next fetch must be a full fetch */
+    uint32_t appended;      /* the metadata version that it has on disk */
+    uint32_t voted;         /* 1 if it voted for this broker in the current term */
+    uint32_t wants_to_stop; /* according to its last heartbeat */
+    uint64_t asked_ns;      /* start of the current wait for a response, or TIME_NEVER */
+    uint64_t retry_ns;      /* earliest time to reconnect */
+    uint64_t heard_ns; /* its last Raft response; the leader needs recent ones from a majority */
+    uint64_t beat_ns;  /* its last broker heartbeat */
+    uint64_t fetch_ns; /* earliest time for the next fetch */
+    uint32_t counted;  /* 1 if `follows` and `untold` are up to date */
+    uint32_t follows;  /* number of partitions that it leads and this broker follows */
+    struct partition_set untold; /* those of them that the next fetch may have to list */
 };
 
-/* --- groups of consumers ---------------------------------------------------------------------- */
+/* --- Consumer groups -------------------------------------------------------------------------- */
 
 struct group_member {
-    uint32_t component, life;     /* a worker's process */
-    uint32_t joined;              /* 1: it has asked to join the next generation */
-    uint32_t channel, serial;     /* where the answer goes */
-    uint32_t partitions;          /* that it knew of when it asked */
-    uint32_t first, count;        /* places that it reads */
-    uint64_t session_ns, poll_ns; /* its time-outs */
+    uint32_t component, life;     /* a worker and its process generation */
+    uint32_t joined;              /* 1 if it has asked to join the next generation */
+    uint32_t channel, serial;     /* the connection to respond on */
+    uint32_t partitions;          /* the partition count that it knew when it joined */
+    uint32_t first, count;        /* its assigned range of partitions */
+    uint64_t session_ns, poll_ns; /* session timeout and max.poll.interval */
     uint64_t heard_ns;
 };
 enum group_state { GROUP_EMPTY, GROUP_JOINS, GROUP_STABLE };
 struct kafka_broker_group {
-    uint32_t block; /* the last record of its members; 0: none */
+    uint32_t block; /* the latest membership record, or 0 */
     uint32_t unused;
     uint32_t state; /* enum group_state */
     uint32_t generation;
-    uint32_t fresh, came; /* the first generation: it waits while others come */
-    uint64_t until_ns;    /* who has not joined by then is out */
+    /* `fresh` marks an empty group's first rebalance, which is extended while new members arrive
+     * (`came`). */
+    uint32_t fresh, came;
+    uint64_t until_ns; /* Members that have not joined by then are removed. */
     uint64_t began_ns;
-    uint64_t empty_ns;       /* since when nobody is in it */
-    struct vector members;   /* the first one leads it */
-    struct vector positions; /* uint64_t by place: that was committed, + 1; 0: none */
-    struct vector epochs;    /* uint32_t by place: the leader epoch that was committed with it */
+    uint64_t empty_ns;     /* when the group became empty */
+    struct vector members; /* The first member is the group leader. */
+    /* uint64_t by partition: the committed offset + 1, or 0 if there is none */
+    struct vector positions;
+    struct vector epochs; /* uint32_t by partition: the leader epoch committed with the offset */
 };
 
-/* --- the broker ------------------------------------------------------------------------------- */
+/* --- The broker ------------------------------------------------------------------------------- */
 
 enum kafka_broker_state {
     KAFKA_BROKER_DOWN,
@@ -175,55 +185,58 @@ enum kafka_broker_state {
 };
 enum quorum_role { QUORUM_FOLLOWER, QUORUM_CANDIDATE, QUORUM_LEADER };
 
-/* What a controller lays partitions out by. */
+/* The inputs from which the controller assigns partitions. */
 struct kafka_broker_plan {
     uint32_t version, partitions, copies, unclean;
 };
 
 struct kafka_broker {
-    uint64_t appended; /* records, its own and copies */
+    uint64_t appended; /* records appended, including replicated ones */
     uint32_t state;    /* enum kafka_broker_state */
     uint32_t serials;
     /* quorum.c */
     uint32_t role, term, voted;
-    uint32_t controller;        /* the leader that it knows; 0: none */
-    uint32_t last, synced, now; /* versions: the last it has; on its disk; that most have */
+    uint32_t controller; /* the active controller as far as it knows, or 0 */
+    /* metadata versions: the latest received, the latest on disk, and the latest committed */
+    uint32_t last, synced, now;
     uint32_t syncing, file;
-    uint64_t heard_ns;    /* from the controller */
-    uint64_t election_ns; /* a candidate's next try */
-    uint64_t append_ns;   /* a leader's last word to all */
-    uint64_t balance_ns;  /* a controller's last look at preferred leaders */
+    uint64_t heard_ns;    /* last contact with the controller */
+    uint64_t election_ns; /* when it next starts an election */
+    uint64_t append_ns;   /* the Raft leader's last append to all peers */
+    uint64_t balance_ns;  /* the controller's last preferred leader check */
     struct vector peers;
-    struct vector replicas; /* by place */
+    struct vector replicas; /* indexed by partition */
     struct vector channels;
-    struct vector groups; /* struct kafka_broker_group by number - 1 */
+    struct vector groups; /* struct kafka_broker_group, indexed by group number - 1 */
     uint64_t beat_ns;     /* its last heartbeat to the controller */
-    uint64_t isr_ns;      /* its last look at slow followers */
-    uint64_t clean_ns;    /* its last look at old segments */
-    uint64_t ends_ns;     /* when it was told to end */
-    uint64_t opened_ns;   /* its files were looked at */
-    uint32_t closing;     /* files that a clean end still syncs */
-    uint32_t closes;      /* 1: it does */
-    uint32_t news;        /* place + 1 that changed; KAFKA_BROKER_NEWS_MANY: several */
-    uint32_t node;        /* its own in the metadata; 0: none yet */
-    uint32_t inherits;    /* 1: a removed part with its number has left files on the machine */
+    uint64_t isr_ns;      /* its last check for lagging followers */
+    uint64_t clean_ns;    /* its last check for expired segments */
+    uint64_t ends_ns;     /* when its shutdown began */
+    uint64_t opened_ns;   /* when it last handled the loss of its files */
+    uint32_t closing;     /* files that a clean shutdown is still syncing */
+    uint32_t closes;      /* 1 once that final sync has started */
+    uint32_t news;        /* the changed partition + 1, or KAFKA_BROKER_NEWS_MANY for several */
+    uint32_t node;        /* its node number in the metadata, or 0 if it has none yet */
+    uint32_t inherits;    /* 1 if a removed component with the same ID left files on the machine */
     uint32_t unused;
-    uint32_t asker, asker_serial; /* the channel of the controller that awaits a sync */
+    uint32_t asker, asker_serial; /* the channel on which the controller awaits a sync */
     struct stream draws;
-    struct vector missed;               /* struct late_event */
-    struct kafka_broker_plan fulfilled; /* controller.c: its last look found nothing to change */
-    uint32_t fetches_on[KAFKA_BROKER_NODES_MOST]; /* by node - 1: the channel of its last fetch */
+    struct vector missed; /* struct late_event */
+    /* the last inputs for which controller.c found nothing to change */
+    struct kafka_broker_plan fulfilled;
+    /* the channel of each node's last fetch, indexed by node - 1 */
+    uint32_t fetches_on[KAFKA_BROKER_NODES_MOST];
 };
 #define KAFKA_BROKER_NEWS_MANY UINT32_MAX
 
-/* The numbers of its events. */
+/* The broker's event types. */
 enum kafka_broker_event {
     KAFKA_BROKER_EVENT_READ = 1, /* u32: channel, serial, messages */
-    KAFKA_BROKER_EVENT_HEARD,    /* u32: peer, socket, messages */
-    KAFKA_BROKER_EVENT_TICK,     /* u32: the life of the process; so is the next */
+    KAFKA_BROKER_EVENT_HEARD,    /* u32: socket, messages */
+    KAFKA_BROKER_EVENT_TICK,     /* u32: the process generation, as for the next event */
     KAFKA_BROKER_EVENT_BOOTED,
-    KAFKA_BROKER_EVENT_META,  /* the metadata is on the disk */
-    KAFKA_BROKER_EVENT_CLOSED /* a segment is on the disk at a clean end */
+    KAFKA_BROKER_EVENT_META,  /* The metadata has been synced to disk. */
+    KAFKA_BROKER_EVENT_CLOSED /* A segment has been synced during a clean shutdown. */
 };
 
 static inline struct kafka_broker *kafka_broker_of(const struct world *world, uint32_t id)
@@ -262,8 +275,7 @@ static inline bool kafka_broker_serves(const struct world *world, uint32_t id)
     return component_at(world, id)->up != 0 && kafka_broker_of(world, id)->state == KAFKA_BROKER_UP;
 }
 
-/* --- broker.c: its life --------------------------------------------------------------------------
- */
+/* --- broker.c: the process lifecycle ---------------------------------------------------------- */
 
 /* Whose fetches to wake: an append wakes followers; a rise of the high watermark wakes consumers.
  */
@@ -272,43 +284,48 @@ enum kafka_broker_audience {
     KAFKA_BROKER_FOR_CONSUMERS = 2,
     KAFKA_BROKER_FOR_ALL = 3
 };
-/* The place has more to read: fetches that wait are looked at when the event ends. */
+/* Notes that a partition has more to read. Waiting fetches are checked at the end of the current
+ * event. */
 void kafka_broker_news(struct world *world, struct kafka_broker *b, uint32_t place,
                        enum kafka_broker_audience whom);
-/* Its role changes, or records are taken away: the next fetches, in and out, look at it anew. */
+/* Call this when a partition's role changes or records are removed from it. The next inbound and
+ * outbound fetches then re-examine it. */
 void kafka_broker_upset(struct world *world, struct kafka_broker *b, uint32_t place);
-void kafka_broker_halt(struct world *world, uint32_t id); /* its disk takes nothing any more */
-/* A line of its log: `words` with a component's name in the place of {0}. */
+void kafka_broker_halt(struct world *world, uint32_t id); /* Exits after a disk write has failed. */
+/* Logs `words`, with {0} replaced by the name of the component `about`. */
 void kafka_broker_say(struct world *world, uint32_t id, const char *words, uint32_t about);
 
-/* --- broker_cluster.c: which brokers belong together ---------------------------------------------
- */
+/* --- broker_cluster.c: cluster membership ----------------------------------------------------- */
 
 const char *kafka_broker_cluster(const struct world *world, uint32_t id);
 uint32_t kafka_broker_root(const struct world *world, uint32_t id);
-uint32_t kafka_broker_next(const struct world *world, uint32_t id,
-                           uint32_t after); /* of the same; 0: end */
+/* Iterates over the brokers of the same cluster. Returns 0 at the end. */
+uint32_t kafka_broker_next(const struct world *world, uint32_t id, uint32_t after);
 uint32_t kafka_broker_majority(const struct world *world, uint32_t id);
-/* One kafka, or several of one cluster, in to= and from=. */
+/* Checks that a to= or from= list names only brokers of one Kafka cluster. */
 bool kafka_broker_check_names(const struct world *world, const char *names, unsigned parameter,
                               struct error *error);
 void kafka_broker_name_cluster(struct world *world, uint32_t id);
 void kafka_broker_share_settings(struct world *world, uint32_t id, unsigned parameter);
-void kafka_broker_take_settings(struct world *world, uint32_t id);  /* of those that are there */
-void kafka_broker_renew_settings(struct world *world, uint32_t id); /* it starts again */
-/* The broker that leads the place now, and knows it; 0: none does. */
+/* Adopts the existing brokers' settings. */
+void kafka_broker_take_settings(struct world *world, uint32_t id);
+void kafka_broker_renew_settings(struct world *world, uint32_t id); /* Called after a restart. */
+/* Returns the broker that is currently acting as the partition's leader, or 0 if there is none. */
 uint32_t kafka_broker_leader_of(const struct world *world, uint32_t id, uint32_t place);
-/* The same; while nobody leads the broker that has most of it. */
+/* Like kafka_broker_leader_of, but without a leader it returns the broker with the highest high
+ * watermark. */
 uint32_t kafka_broker_best_of(const struct world *world, uint32_t id, uint32_t place);
-/* What a group has not read: all partitions except those in `except`, which may be NULL. */
+/* Returns a consumer group's lag, summed over all partitions except those in `except`, which may
+ * be NULL. */
 uint64_t kafka_broker_lag(const struct world *world, uint32_t id, uint32_t group, bool earliest,
                           const struct partition_set *except);
-/* Partitions without a leader, as the newest metadata say that a broker of the cluster has. */
+/* Counts the partitions without a leader, according to the newest metadata that any serving
+ * broker has. */
 uint32_t kafka_broker_offline(const struct world *world, uint32_t id);
-uint32_t kafka_broker_newest(const struct world *world, uint32_t id); /* that version */
+/* Returns that metadata version. */
+uint32_t kafka_broker_newest(const struct world *world, uint32_t id);
 
-/* --- broker_connections.c: who connected to it
- * ------------------------------------------------------ */
+/* --- broker_connections.c: inbound connections ------------------------------------------------ */
 
 void kafka_broker_channels_accept(struct world *world, uint32_t id);
 bool kafka_broker_channels_socket(struct world *world, uint32_t id, uint32_t socket,
@@ -316,26 +333,28 @@ bool kafka_broker_channels_socket(struct world *world, uint32_t id, uint32_t soc
 void kafka_broker_channels_read(struct world *world, uint32_t id, const struct payload *payload);
 void kafka_broker_channels_close(struct world *world, uint32_t id, uint32_t channel);
 void kafka_broker_channels_forget(struct world *world, uint32_t id);
-/* Answers, when the asker is still there. */
+/* Sends a response, unless the requester's connection has closed. */
 void kafka_broker_answer(struct world *world, uint32_t id, uint32_t channel, uint32_t serial,
                          const struct message *answer);
 void kafka_broker_channel_flush(struct world *world, uint32_t id,
-                                uint32_t channel); /* sends `unsent` */
+                                uint32_t channel); /* Sends the queued responses. */
 uint64_t kafka_broker_channels_payloads(const struct world *world, uint32_t id);
 
-/* --- broker_peers.c: connections to the others ---------------------------------------------------
- */
+/* --- broker_peers.c: outbound connections to other brokers ------------------------------------ */
 
-void peers_link(struct world *world, uint32_t id); /* those that have none, when it is time */
+/* Connects to each unconnected peer whose backoff has ended. */
+void peers_link(struct world *world, uint32_t id);
 void peers_unlink(struct world *world, uint32_t id);
-uint32_t peers_find(const struct world *world, uint32_t id, uint32_t component); /* 0: none */
-/* A connection came from there: one to an earlier life of that process is of no use. */
+/* Returns 0 if it is not a peer. */
+uint32_t peers_find(const struct world *world, uint32_t id, uint32_t component);
+/* Call this when a connection arrives from `component`. An outbound connection to an earlier
+ * generation of that process is useless, so it is replaced. */
 void peers_met(struct world *world, uint32_t id, uint32_t component);
 bool peers_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what);
 void peers_heard(struct world *world, uint32_t id, const struct payload *payload);
 bool peers_say(struct world *world, uint32_t id, uint32_t peer, const struct message *what);
 
-/* --- quorum.c: controllers agree on the metadata ---------------------------------------------- */
+/* --- quorum.c: Raft consensus on the metadata ------------------------------------------------- */
 
 void quorum_start(struct world *world, uint32_t id);
 void quorum_gone(struct world *world, uint32_t id, bool power);
@@ -345,56 +364,61 @@ void quorum_heard(struct world *world, uint32_t id, uint32_t from, const struct 
 void quorum_propose(struct world *world, uint32_t id, uint32_t version);
 void quorum_synced(struct world *world, uint32_t id, const struct payload *payload);
 
-/* --- controller.c: what the metadata should say ----------------------------------------------- */
+/* --- controller.c: decisions about the metadata ----------------------------------------------- */
 
 void controller_begin(struct world *world, uint32_t id);
 void controller_tick(struct world *world, uint32_t id);
-void controller_welcome(struct world *world, uint32_t id); /* a broker that was just added */
+void controller_welcome(struct world *world, uint32_t id); /* Registers a newly added broker. */
 void controller_beat(struct world *world, uint32_t id, uint32_t from, const struct message *what);
 void controller_alter(struct world *world, uint32_t id, uint32_t from, const struct message *what);
 
-/* --- roles.c: a broker does what the metadata say --------------------------------------------- */
+/* --- roles.c: applying the metadata to a broker ----------------------------------------------- */
 
 void roles_take(struct world *world, uint32_t id, uint32_t version);
-void roles_drop(struct world *world, uint32_t id); /* its process ends */
+void roles_drop(struct world *world, uint32_t id); /* Called when the process exits. */
 
-/* --- replica.c: a log and its files ----------------------------------------------------------- */
+/* --- replica.c: a partition's log and its files ----------------------------------------------- */
 
-/* False: the disk took it not, and the process ends. */
+/* Returns false if the append fails. A failed disk write also ends the process. */
 bool replica_append(struct world *world, uint32_t id, uint32_t place, uint32_t record,
                     uint32_t epoch);
-/* Drops all from this offset on. */
+/* Truncates the log at offset `end`. */
 void replica_cut(struct world *world, uint32_t id, uint32_t place, uint64_t end,
                  enum ledger_cause cause);
 void replica_remove(struct world *world, uint32_t id, uint32_t place, enum ledger_cause cause);
-void replica_power(struct world *world, uint32_t id); /* what no disk had is gone */
-/* Lists the records that replica_disks will drop; this is `list_destroyed` of its struct kind. */
+/* Drops the records that a power cut loses. */
+void replica_power(struct world *world, uint32_t id);
+/* Lists the records that replica_drop_lost_disks will drop. This is `list_destroyed` of its
+ * struct kind. */
 void replica_list_destroyed(const struct world *world, uint32_t id,
                             struct destroyed_copies *copies);
-void replica_disks(struct world *world, uint32_t id); /* disks of the cluster that are gone */
-void replica_clean(struct world *world, uint32_t id); /* segments older than retention */
-/* The last epoch that is not after this one, and where it ends. */
+/* Drops the logs on all of the cluster's lost disks. */
+void replica_disks(struct world *world, uint32_t id);
+void replica_clean(struct world *world, uint32_t id); /* Deletes segments older than `retention`. */
+/* Returns the latest epoch that is not greater than `epoch`, and the offset at which it ends. */
 struct epoch_start replica_epoch_end(const struct world *world, const struct replica *r,
                                      uint32_t epoch);
 void replica_limit_epochs(const struct world *world, const struct replica *r);
 uint32_t replica_last_epoch(const struct world *world, const struct replica *r);
-/* It answers for its records from now on, or does no more. */
+/* Tells message tracking that the replica starts or stops serving its records as the leader. */
 void replica_answers(struct world *world, const struct replica *r, bool answers);
 uint64_t replica_bytes(const struct world *world, const struct replica *r);
-/* Records that its disk does not have yet. */
+/* Returns the number of records that are not on disk yet. */
 uint64_t replica_at_risk(const struct world *world, const struct replica *r);
-/* fsync of all files, each of which tells KAFKA_BROKER_EVENT_CLOSED; how many there are. */
+/* Starts an fsync of every unsynced segment and returns their number. Each completion raises
+ * KAFKA_BROKER_EVENT_CLOSED. */
 uint32_t replica_sync_all(struct world *world, uint32_t id);
 
-/* --- leader.c: what producers, followers and consumers ask ------------------------------------ */
+/* --- leader.c: produce requests, the ISR and the high watermark ------------------------------- */
 
 void leader_produce(struct world *world, uint32_t id, uint32_t channel, const struct message *what);
-/* Appends records of its own to __consumer_offsets; the answer waits for the high watermark. */
+/* Appends the broker's own records to __consumer_offsets. The response, if any, waits for the
+ * high watermark. */
 bool leader_append(struct world *world, uint32_t id, uint32_t place, uint32_t first, uint32_t count,
                    const struct kafka_broker_wait *wait);
-/* A follower has asked again: how far it is in each partition. */
+/* Updates a follower's progress in each partition from its latest fetch request. */
 void leader_follower_says(struct world *world, uint32_t id, uint32_t channel);
-/* The follower's next fetch on this channel looks at the place again, or at all. */
+/* These make the follower's next fetch on this channel re-examine one partition, or all of them. */
 void leader_follower_wake(const struct world *world, const struct kafka_broker *b,
                           struct kafka_broker_channel *c, uint32_t place);
 void leader_follower_wake_all(const struct world *world, const struct kafka_broker *b,
@@ -402,15 +426,16 @@ void leader_follower_wake_all(const struct world *world, const struct kafka_brok
 void leader_high(struct world *world, uint32_t id, uint32_t place);
 void leader_begin(struct world *world, uint32_t id, uint32_t place);
 void leader_end(struct world *world, uint32_t id, uint32_t place);
-void leader_tick(struct world *world, uint32_t id); /* slow followers */
+void leader_tick(struct world *world, uint32_t id); /* Removes lagging followers from the ISR. */
 
-/* --- fetch.c: what followers and consumers get ------------------------------------------------ */
+/* --- fetch.c: responses to followers and consumers -------------------------------------------- */
 
 void leader_fetch(struct world *world, uint32_t id, uint32_t channel, const struct message *what);
-/* The place changed: each channel that wishes for it has news. */
+/* Marks the partition as changed on every channel of that audience that may fetch it. */
 void leader_changed(const struct world *world, const struct kafka_broker *b, uint32_t place,
                     enum kafka_broker_audience whom);
-void leader_serve(struct world *world, uint32_t id); /* fetches that wait for the news */
+/* Responds to the waiting fetches that are ready. */
+void leader_serve(struct world *world, uint32_t id);
 void leader_list(struct world *world, uint32_t id, uint32_t channel, const struct message *what);
 
 /* --- follower.c ------------------------------------------------------------------------------- */
@@ -418,17 +443,20 @@ void leader_list(struct world *world, uint32_t id, uint32_t channel, const struc
 void follower_fetch(struct world *world, uint32_t id, uint32_t number);
 void follower_heard(struct world *world, uint32_t id, uint32_t number, const struct message *what);
 
-/* --- group.c: the coordinator of consumers ---------------------------------------------------- */
+/* --- group.c: the consumer group coordinator -------------------------------------------------- */
 
 void group_asked(struct world *world, uint32_t id, uint32_t channel, const struct message *what);
-void group_record(struct world *world, uint32_t id, uint32_t record); /* appended to place 0 */
-void group_reload(struct world *world, uint32_t id); /* place 0 was cut, or begins to be led */
-void group_resign(struct world *world, uint32_t id); /* who waits to join has to ask another one */
+/* Applies a record that was appended to __consumer_offsets. */
+void group_record(struct world *world, uint32_t id, uint32_t record);
+/* Rebuilds the groups after __consumer_offsets was truncated, or when this broker starts to lead
+ * it. */
+void group_reload(struct world *world, uint32_t id);
+/* Sends NOT_COORDINATOR to the members that are waiting to join. */
+void group_resign(struct world *world, uint32_t id);
 void group_tick(struct world *world, uint32_t id);
 void group_forget(struct world *world, uint32_t id);
 
-/* --- broker_admin.c, broker_parameters.c
- * ------------------------------------------------------------------- */
+/* --- broker_admin.c, broker_parameters.c ------------------------------------------------------ */
 
 bool kafka_broker_tell(struct world *world, uint32_t id, const struct command *words,
                        struct text *answer, struct error *error);

@@ -1,4 +1,6 @@
-/* `tell NAME kafka-topics ...` and `kafka-consumer-groups ...`: the tables as the tools print them.
+/*
+ * Implements `tell NAME kafka-topics ...` and `tell NAME kafka-consumer-groups ...`, with the
+ * tables that the real tools print.
  */
 #include <string.h>
 
@@ -90,7 +92,7 @@ static void topics_tell(const struct world *world, uint32_t id, const struct com
     }
 }
 
-/* --- groups ----------------------------------------------------------------------------------- */
+/* --- Consumer groups -------------------------------------------------------------------------- */
 
 static const struct group_member *reader_of(const struct world *world,
                                             const struct kafka_broker_group *g, uint32_t place)

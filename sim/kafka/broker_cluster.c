@@ -1,4 +1,7 @@
-/* Which brokers belong together, what is set for all of them, and what outsiders read of them. */
+/*
+ * Determines which brokers form a cluster, keeps their shared settings in sync, and answers
+ * cluster-wide queries such as leaders and lag.
+ */
 #include "sim/kafka/broker.h"
 
 const char *kafka_broker_cluster(const struct world *world, uint32_t id)
@@ -55,7 +58,7 @@ bool kafka_broker_check_names(const struct world *world, const char *names, unsi
     return true;
 }
 
-/* --- settings --------------------------------------------------------------------------------- */
+/* --- Shared settings -------------------------------------------------------------------------- */
 
 static bool is_shared(unsigned parameter)
 {
@@ -77,7 +80,8 @@ void kafka_broker_share_settings(struct world *world, uint32_t id, unsigned para
             setting_put(world, i, parameter, value);
 }
 
-/* Whichever broker was named, the cluster is called by its first one: the others may go. */
+/* Rewrites join= to the name of the cluster's first broker, because the broker that was named
+ * may be removed later. */
 void kafka_broker_name_cluster(struct world *world, uint32_t id)
 {
     uint32_t to = component_find(world, parameter_text(world, id, KAFKA_BROKER_JOIN));
@@ -90,7 +94,8 @@ void kafka_broker_name_cluster(struct world *world, uint32_t id)
     }
 }
 
-/* What is given at a broker that joins is a change for all. */
+/* A non-default setting on a joining broker applies to the whole cluster. For the others, the
+ * broker adopts the cluster's values. */
 void kafka_broker_take_settings(struct world *world, uint32_t id)
 {
     uint32_t other = kafka_broker_next(world, id, 0);
@@ -109,7 +114,8 @@ void kafka_broker_take_settings(struct world *world, uint32_t id)
     }
 }
 
-/* What was set at others while it was down, or at it. */
+/* A restarted broker copies the shared settings from a running broker, because they may have
+ * changed on either side while it was down. */
 void kafka_broker_renew_settings(struct world *world, uint32_t id)
 {
     for (uint32_t other = 0; (other = kafka_broker_next(world, id, other)) != 0;) {
@@ -122,7 +128,7 @@ void kafka_broker_renew_settings(struct world *world, uint32_t id)
     }
 }
 
-/* --- for metrics ------------------------------------------------------------------------------ */
+/* --- Queries for metrics ---------------------------------------------------------------------- */
 
 uint32_t kafka_broker_leader_of(const struct world *world, uint32_t id, uint32_t place)
 {

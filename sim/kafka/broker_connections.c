@@ -1,11 +1,14 @@
-/* Who connected to the broker: producers, consumers and other brokers, and what they ask. */
+/*
+ * Accepts a broker's inbound connections from producers, consumers and other brokers, and
+ * dispatches their requests.
+ */
 #include "sim/engine/hot.h"
 #include "sim/kafka/broker.h"
 #include "sim/machine/machine.h"
 #include "sim/net/payload.h"
 #include "sim/net/tcp/tcp.h"
 
-#define REQUEST_NS (30 * US_NS) /* CPU time of one */
+#define REQUEST_NS (30 * US_NS) /* CPU time to process one request */
 #define READ_MOST  64u
 
 static bool log_channels_is(const struct world *world, const struct kafka_broker *b,
@@ -63,7 +66,7 @@ uint64_t kafka_broker_channels_payloads(const struct world *world, uint32_t id)
     return count;
 }
 
-/* --- coming and going ------------------------------------------------------------------------- */
+/* --- Opening and closing ---------------------------------------------------------------------- */
 
 COLD static void channel_clear(struct world *world, uint32_t id, struct kafka_broker_channel *c)
 {
@@ -116,9 +119,9 @@ void kafka_broker_channels_forget(struct world *world, uint32_t id)
     vector_clear(&world->region, &b->channels);
 }
 
-/* --- requests --------------------------------------------------------------------------------- */
+/* --- Requests --------------------------------------------------------------------------------- */
 
-/* Who leads which partition, as this broker knows it. */
+/* Responds with the leader of each partition, as far as this broker knows. */
 COLD static void metadata_tell(struct world *world, uint32_t id, uint32_t channel,
                                const struct message *what)
 {
@@ -127,7 +130,7 @@ COLD static void metadata_tell(struct world *world, uint32_t id, uint32_t channe
     struct message answer = kafka_message(KAFKA_METADATA_TOLD);
     uint32_t places = v->places;
     while (places > 1 && log_place_at(world, b->now, places - 1)->replicas == 0)
-        places--; /* there is no such topic yet */
+        places--; /* The topic does not exist yet. */
     struct kafka_leader *rows =
         places == 0 ? NULL
                     : payload_write(world, &answer, places * (uint32_t)sizeof(struct kafka_leader));
@@ -142,7 +145,7 @@ COLD static void metadata_tell(struct world *world, uint32_t id, uint32_t channe
                         &answer);
 }
 
-/* Which node fetches on this channel. */
+/* Looks up the node of the broker that fetches on this channel. */
 static void follower_find(const struct world *world, const struct kafka_broker *b,
                           struct kafka_broker_channel *c, uint32_t from)
 {
@@ -204,7 +207,7 @@ static void channel_hear(struct world *world, uint32_t id, uint32_t channel,
     }
 }
 
-/* Starts on what waits in the socket. */
+/* Starts processing the requests that are waiting in the socket. */
 static void channel_read(struct world *world, uint32_t id, uint32_t channel)
 {
     struct kafka_broker_channel *c =
@@ -224,7 +227,7 @@ void kafka_broker_channels_read(struct world *world, uint32_t id, const struct p
     struct message what;
     for (uint32_t i = 0; i < payload->u32[2]; i++) {
         const struct kafka_broker *b =
-            kafka_broker_of(world, id); /* what is asked may end the process */
+            kafka_broker_of(world, id); /* A request may end the process. */
         if (!log_channels_is(world, b, channel, serial) ||
             !tcp_receive(world, kafka_broker_channel_at(world, b, channel)->socket, id, &what))
             break;

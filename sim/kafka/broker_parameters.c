@@ -1,4 +1,4 @@
-/* The tables of the kind `kafka`: its parameters and its metrics. */
+/* Defines the parameters and metrics of the `kafka` component. */
 #include "sim/kafka/broker.h"
 
 #define YEAR_NS (365 * 86400 * SECOND_NS)

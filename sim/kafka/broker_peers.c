@@ -1,6 +1,6 @@
 /*
- * Connections to the other brokers of the cluster: fetches, heartbeats and the controllers' votes
- * go out on them, and their answers come back.
+ * Manages a broker's outbound connections to the other brokers, which carry fetches, heartbeats,
+ * controller votes and their responses.
  */
 #include "sim/engine/hot.h"
 #include "sim/kafka/broker.h"
@@ -8,7 +8,7 @@
 #include "sim/net/connector.h"
 #include "sim/net/tcp/tcp.h"
 
-#define ANSWER_NS  (20 * US_NS) /* CPU time of one */
+#define ANSWER_NS  (20 * US_NS) /* CPU time to process one response */
 #define RETRY_NS   (100 * MS_NS)
 #define SILENCE_NS (2 * SECOND_NS)  /* controller.quorum.request.timeout.ms */
 #define SETUP_NS   (10 * SECOND_NS) /* socket.connection.setup.timeout.ms */
@@ -58,7 +58,7 @@ void peers_link(struct world *world, uint32_t id)
         const struct kafka_broker_peer *peer = kafka_broker_peer_at(world, b, i);
         const struct component *other = component_at(world, peer->component);
         if (other->kind != KIND_KAFKA || other->order != peer->order)
-            peer_drop(world, id, i); /* it was removed */
+            peer_drop(world, id, i); /* The peer was removed from the cluster. */
     }
     for (uint32_t i = 0; (i = kafka_broker_next(world, id, i)) != 0;) {
         if (i == id || peers_find(world, id, i) != 0)
@@ -97,7 +97,7 @@ void peers_met(struct world *world, uint32_t id, uint32_t component)
     if (peer->up != 0 && peer->life == component_at(world, component)->life)
         return;
     if (peer->up == 0 && peer->socket != 0 && peer->asked_ns + SECOND_NS > world->now_ns)
-        return; /* it was begun just now */
+        return; /* A connection attempt has only just started. */
     cut_off(world, id, number);
     connects(world, id, number);
 }
@@ -114,7 +114,7 @@ bool peers_say(struct world *world, uint32_t id, uint32_t number, const struct m
     return true;
 }
 
-/* --- what sockets tell ------------------------------------------------------------------------ */
+/* --- Socket events ---------------------------------------------------------------------------- */
 
 static uint32_t number_of(const struct world *world, const struct kafka_broker *b, uint32_t socket)
 {
@@ -163,7 +163,8 @@ bool peers_socket(struct world *world, uint32_t id, uint32_t socket, enum socket
         peer->up = peer->all = 1;
         peer->counted = 0;
         peer->asked_ns = TIME_NEVER;
-        b->append_ns = 0; /* a controller has news for it */
+        /* If this broker is the controller, it sends the metadata on its next tick. */
+        b->append_ns = 0;
         follower_fetch(world, id, number);
         break;
     case SOCKET_READABLE:

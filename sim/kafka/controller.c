@@ -1,10 +1,11 @@
 /*
- * What the metadata should say: who lives, which replicas a partition has, and who leads it.
+ * The KRaft controller's decisions: which brokers are alive, which replicas each partition has, and
+ * which replica leads it.
  *
- * The active controller looks each tenth of a second, and when something has to change it writes a
- * new version.  A broker without a heartbeat for broker.session.timeout is fenced: it leaves the
- * in-sync sets, but for the last one of a set, and others lead (kafka.broker-failover.1,
- * kafka.unclean.1).
+ * The active controller checks every 100 ms and writes a new metadata version when something has to
+ * change. A broker that sends no heartbeat for broker.session.timeout is fenced. It leaves every
+ * ISR in which it is not the last member, and other replicas become leaders
+ * (kafka.broker-failover.1, kafka.unclean.1).
  */
 #include "sim/engine/minmax.h"
 #include "sim/kafka/broker.h"
@@ -17,13 +18,13 @@ static uint32_t bit(uint32_t node)
     return 1u << (node - 1);
 }
 
-/* The `i`-th node from `first` on, round and round. */
+/* Returns the i-th node counted from `first`, wrapping around. */
 static uint32_t node_from(const struct log_version *v, uint32_t first, uint32_t i)
 {
     return 1 + (first - 1 + i) % v->nodes;
 }
 
-/* Nodes that serve. */
+/* Returns the set of unfenced nodes. */
 static uint32_t live(const struct world *world, uint32_t version)
 {
     uint32_t set = 0;
@@ -32,9 +33,10 @@ static uint32_t live(const struct world *world, uint32_t version)
     return set;
 }
 
-/* --- leaders ---------------------------------------------------------------------------------- */
+/* --- Leader election -------------------------------------------------------------------------- */
 
-/* The first of the replicas, from the preferred leader on, that may lead; 0: none. */
+/* Returns the first replica that is in `set`, starting from the preferred leader, or 0 if there
+ * is none. */
 static uint32_t candidate(const struct world *world, uint32_t version, const struct log_place *p,
                           uint32_t set)
 {
@@ -57,7 +59,8 @@ static bool leader_put(struct log_place *p, uint32_t node)
     return true;
 }
 
-/* Without a leader that lives it gets another one, if there may be one. */
+/* Elects a new leader for a partition without a live one, if a replica is eligible. Returns
+ * whether the leader changed. */
 static bool elects(struct world *world, uint32_t id, uint32_t version, uint32_t place)
 {
     struct log_place *p = log_place_at(world, version, place);
@@ -80,7 +83,8 @@ static bool elects_all(struct world *world, uint32_t id, uint32_t version)
     return changed;
 }
 
-/* Who returned leads again what it should: auto.leader.rebalance.enable. */
+/* Moves leadership back to preferred leaders that are in sync again
+ * (auto.leader.rebalance.enable). */
 static bool balances(struct world *world, uint32_t id, uint32_t version)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
@@ -97,9 +101,9 @@ static bool balances(struct world *world, uint32_t id, uint32_t version)
     return changed;
 }
 
-/* --- brokers that come and go ----------------------------------------------------------------- */
+/* --- Fencing brokers -------------------------------------------------------------------------- */
 
-/* It leaves each in-sync set in which it is not the last one. */
+/* Fences a broker and removes it from every ISR in which it is not the last member. */
 static void fences(struct world *world, uint32_t version, uint32_t node)
 {
     log_node_at(world, version, node)->fenced = 1;
@@ -134,7 +138,7 @@ static bool sessions_end(struct world *world, uint32_t id, uint32_t version)
     bool changed = false;
     for (uint32_t i = 1; i <= log_version(world, version)->nodes; i++) {
         struct log_node *node = log_node_at(world, version, i);
-        if (is_removed(world, id, node)) { /* another part may get its number */
+        if (is_removed(world, id, node)) { /* Another component may reuse its ID. */
             node->component = 0;
             fences(world, version, i);
             changed = true;
@@ -150,7 +154,7 @@ static bool sessions_end(struct world *world, uint32_t id, uint32_t version)
     return changed;
 }
 
-/* --- partitions and their replicas ------------------------------------------------------------ */
+/* --- Replica assignment ----------------------------------------------------------------------- */
 
 static uint32_t copies_of(const struct world *world, uint32_t id, uint32_t place, uint32_t nodes)
 {
@@ -163,7 +167,8 @@ static uint32_t count_of(uint32_t set)
     return (uint32_t)__builtin_popcount(set);
 }
 
-/* It has as many replicas as it should: new ones fetch all first, the leader is never taken out. */
+/* Adjusts the replica set to the replication factor. New replicas must catch up before they join
+ * the ISR, and the leader is never removed. */
 static bool copies(struct world *world, uint32_t id, uint32_t version, uint32_t place)
 {
     const struct log_version *v = log_version(world, version);
@@ -197,7 +202,7 @@ static bool partitions(struct world *world, uint32_t id, uint32_t version)
             continue;
         }
         if (count_of(set) < copies_of(world, id, i, v->nodes))
-            continue; /* InvalidReplicationFactor: there is no such topic yet */
+            continue; /* InvalidReplicationFactor: the topic cannot be created yet. */
         p->first = node_from(v, 1, i == 0 ? 0 : i - 1);
         for (uint32_t k = 0;
              k < v->nodes && count_of(p->replicas) < copies_of(world, id, i, v->nodes); k++)
@@ -208,7 +213,7 @@ static bool partitions(struct world *world, uint32_t id, uint32_t version)
     return changed;
 }
 
-/* --- versions --------------------------------------------------------------------------------- */
+/* --- Metadata versions ------------------------------------------------------------------------ */
 
 static uint32_t offline(const struct world *world, uint32_t version)
 {
@@ -220,7 +225,7 @@ static uint32_t offline(const struct world *world, uint32_t version)
     return count;
 }
 
-/* A copy of the last one, to be changed, with a row for each partition that there should be. */
+/* Returns an editable copy of the latest version, with a row for every configured partition. */
 static uint32_t draft(struct world *world, uint32_t id, uint32_t more_nodes)
 {
     const struct kafka_broker *b = kafka_broker_of(world, id);
@@ -230,7 +235,7 @@ static uint32_t draft(struct world *world, uint32_t id, uint32_t more_nodes)
                            last.places > wanted ? last.places : wanted);
 }
 
-/* False: nothing had to change, and the draft is dropped. */
+/* Completes a draft and proposes it. Returns false and drops the draft if nothing changed. */
 static bool finish(struct world *world, uint32_t id, uint32_t version, bool changed)
 {
     uint32_t last = kafka_broker_of(world, id)->last;
@@ -252,7 +257,7 @@ void controller_begin(struct world *world, uint32_t id)
     struct kafka_broker *b = kafka_broker_of(world, id);
     b->balance_ns = world->now_ns;
     for (uint32_t i = 1; i <= b->peers.count; i++)
-        kafka_broker_peer_at(world, b, i)->beat_ns = world->now_ns; /* sessions begin anew */
+        kafka_broker_peer_at(world, b, i)->beat_ns = world->now_ns; /* All sessions restart. */
 }
 
 static struct kafka_broker_plan plan_of(const struct world *world, uint32_t id)
@@ -264,7 +269,7 @@ static struct kafka_broker_plan plan_of(const struct world *world, uint32_t id)
         .unclean = (uint32_t)parameter_get(world, id, KAFKA_BROKER_UNCLEAN)};
 }
 
-/* Is a broker gone that the last version still has? */
+/* Returns whether a broker in the latest version has been removed or its session has expired. */
 static bool misses_one(const struct world *world, uint32_t id)
 {
     uint32_t last = kafka_broker_of(world, id)->last;
@@ -284,7 +289,7 @@ void controller_tick(struct world *world, uint32_t id)
     const struct kafka_broker_plan plan = plan_of(world, id);
     if (memcmp(&plan, &b->fulfilled, sizeof plan) == 0 &&
         b->balance_ns + BALANCE_NS > world->now_ns && !misses_one(world, id))
-        return; /* a look at each partition would find what the last one found */
+        return; /* Checking every partition would give the same result as last time. */
     uint32_t version = draft(world, id, 0);
     if (version == 0)
         return;
@@ -294,9 +299,10 @@ void controller_tick(struct world *world, uint32_t id)
         b->fulfilled = plan;
 }
 
-/* --- what brokers say ------------------------------------------------------------------------- */
+/* --- Requests from brokers -------------------------------------------------------------------- */
 
-/* A process that registers anew was down, whatever its session says: others lead first. */
+/* A broker that registers with a new process generation has restarted, even if its session is
+ * still valid. It is fenced first, so that leadership moves to other replicas. */
 static bool registers(struct world *world, uint32_t version, uint32_t node, uint32_t life)
 {
     if (log_node_at(world, version, node)->life == life)
@@ -341,7 +347,7 @@ void controller_beat(struct world *world, uint32_t id, uint32_t from, const stru
     finish(world, id, version, true);
 }
 
-/* A leader wants another in-sync set. */
+/* Handles a leader's request to change the ISR. */
 void controller_alter(struct world *world, uint32_t id, uint32_t from, const struct message *what)
 {
     const struct kafka_broker *b = kafka_broker_of(world, id);
@@ -360,7 +366,7 @@ void controller_alter(struct world *world, uint32_t id, uint32_t from, const str
     finish(world, id, version, true);
 }
 
-/* --- what is added is up at once -------------------------------------------------------------- */
+/* --- Newly added brokers, which are up immediately -------------------------------------------- */
 
 static bool is_empty(const struct world *world, uint32_t id)
 {
@@ -391,12 +397,13 @@ static uint32_t controller_of(struct world *world, uint32_t id)
     return id;
 }
 
-/* As if it had been there before: all that are up know of it, and have it on their disks. */
+/* Adds the broker as if it had always been a member: every running broker gets the new metadata
+ * at once, already on disk. */
 void controller_welcome(struct world *world, uint32_t id)
 {
     uint32_t controller = controller_of(world, id);
     if (controller == 0)
-        return; /* it registers when there is one */
+        return; /* The broker registers once there is a controller. */
     uint32_t version = draft(world, controller, 1);
     if (version == 0)
         return;
@@ -404,7 +411,7 @@ void controller_welcome(struct world *world, uint32_t id)
     *log_node_at(world, version, node) = (struct log_node){.component = id, .life = 1};
     bool empty = is_empty(world, id);
     for (uint32_t i = 0; empty && i < log_version(world, version)->places; i++) {
-        struct log_place *p = log_place_at(world, version, i); /* laid out anew over all of them */
+        struct log_place *p = log_place_at(world, version, i); /* Reassign it across all brokers. */
         *p = (struct log_place){.epoch = p->epoch, .version = p->version + 1};
     }
     partitions(world, controller, version);

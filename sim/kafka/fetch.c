@@ -1,9 +1,10 @@
 /*
- * Fetches: a follower or a consumer says from where on it wants records, and gets them when there
- * are some, or nothing after half a second (fetch.max.wait.ms, replica.fetch.wait.max.ms).
+ * Serves fetch requests. A follower or consumer sends the offsets that it wants to read from. The
+ * broker responds as soon as there are records, or with nothing after 500 ms (fetch.max.wait.ms,
+ * replica.fetch.wait.max.ms).
  *
- * A follower names only the partitions whose end has changed since its last fetch (KIP-227).  The
- * broker keeps for each connection which partitions have news, and looks at no others.
+ * A follower lists only the partitions whose end offset has changed since its last fetch (KIP-227).
+ * For each connection, the broker tracks which partitions have changed and examines only those.
  */
 #include "sim/kafka/broker.h"
 #include "sim/net/payload.h"
@@ -23,7 +24,7 @@ static inline bool consumer_diverges(const struct world *world, const struct rep
            replica_epoch_end(world, r, wish->epoch).offset < wish->offset;
 }
 
-/* The asker wants nothing of the partition, or has all of it. */
+/* Returns whether the requester does not fetch this partition or is fully caught up on it. */
 static inline bool is_content(const struct world *world, const struct kafka_broker *b,
                               const struct kafka_broker_channel *c, uint32_t place)
 {
@@ -38,7 +39,8 @@ static inline bool is_content(const struct world *world, const struct kafka_brok
     return wish->offset == replica_end(r) && wish->epoch == replica_last_epoch(world, r);
 }
 
-/* Which records an asker that is not content gets; false: nothing is to be said yet. */
+/* Determines what to return for a partition on which the requester is not caught up. Returns
+ * false if there is nothing to return yet. */
 static bool part_of(const struct world *world, const struct kafka_broker *b,
                     const struct kafka_broker_channel *c, uint32_t place, struct kafka_part *part,
                     uint32_t *bytes)
@@ -67,7 +69,7 @@ static bool part_of(const struct world *world, const struct kafka_broker *b,
         part->offset = same.offset;
         return true;
     }
-    for (uint32_t i = r->epochs.count; i-- > 0;) { /* the leader that wrote these */
+    for (uint32_t i = r->epochs.count; i-- > 0;) { /* Find the leader epoch of these records. */
         const struct epoch_start *e = vector_at(&world->region, &r->epochs, i);
         part->epoch = e->epoch;
         if (e->offset <= wish->offset)
@@ -79,7 +81,7 @@ static bool part_of(const struct world *world, const struct kafka_broker *b,
     return part->count != 0;
 }
 
-/* All that have news, up to and with `last`. */
+/* Writes the changed partitions into the response, up to and including `last`. */
 static void parts_write(struct world *world, uint32_t id, uint32_t channel, struct message *answer,
                         uint32_t room, const struct kafka_part *last)
 {
@@ -103,12 +105,12 @@ static void parts_write(struct world *world, uint32_t id, uint32_t channel, stru
                 trace(world, id, TRACE_LOG_FETCHED, write, peer);
         }
         if (part.error == KAFKA_NOT_LEADER &&
-            (c->flags & KAFKA_BROKER_CHANNEL_BROKER) != 0) /* said once */
+            (c->flags & KAFKA_BROKER_CHANNEL_BROKER) != 0) /* The error is reported only once. */
             kafka_broker_wish_at(world, c, place)->offset = KAFKA_NO_OFFSET;
     }
 }
 
-/* Answers when there is something, or when it has waited long enough. */
+/* Responds to the waiting fetch if there is data or its wait time has expired. */
 static void serve(struct world *world, uint32_t id, uint32_t channel)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);

@@ -1,19 +1,22 @@
-/* The fetches of a consumer: partitions sorted by leader, so that a look skips the quiet ones. */
+/*
+ * Sends a consumer's fetch requests. Partitions are grouped by leader, so that each pass skips the
+ * idle ones.
+ */
 #include "sim/kafka/fetcher.h"
 
 #include "sim/engine/hot.h"
 #include "sim/net/payload.h"
 
-#define WISH_BYTES 20u /* on the wire */
+#define WISH_BYTES 20u /* size of one partition's entry on the wire */
 
 struct source {
     uint32_t broker;
-    uint32_t remembers; /* 1: the broker has an earlier fetch of this connection */
-    uint32_t refused;   /* 1: a fetch could not be sent in this look */
+    uint32_t remembers; /* 1 if the broker has a fetch session for this connection */
+    uint32_t refused;   /* 1 if a fetch could not be sent in this pass */
     uint32_t unused;
     struct partition_set wanted;  /* the position is known, and no records are buffered */
-    struct partition_set asked;   /* by the fetch under way */
-    struct partition_set changed; /* since the last fetch */
+    struct partition_set asked;   /* covered by the fetch in flight */
+    struct partition_set changed; /* changed since the last fetch */
 };
 
 static struct source *source_at(const struct world *world, const struct fetcher *f, uint32_t row)
@@ -29,7 +32,7 @@ static uint32_t source_find(const struct world *world, const struct fetcher *f, 
     return row;
 }
 
-/* --- sorting the parts ------------------------------------------------------------------------ */
+/* --- Grouping partitions by leader ------------------------------------------------------------ */
 
 COLD static void part_move(struct world *world, struct fetcher *f, uint32_t place, uint32_t leader)
 {
@@ -83,7 +86,7 @@ void fetcher_forget(struct world *world, struct fetcher *f)
     *f = (struct fetcher){0};
 }
 
-/* --- asking ----------------------------------------------------------------------------------- */
+/* --- Requests --------------------------------------------------------------------------------- */
 
 static void fetch_from(struct world *world, uint32_t id, struct fetcher *f, struct log_view *view,
                        struct source *s)
@@ -118,7 +121,8 @@ static bool may_fetch(const struct source *s)
     return s->asked.count == 0 && s->refused == 0;
 }
 
-/* Without a valid position it begins at the end, and skips all before (kafka.offset-reset.1). */
+/* Requests a starting offset for a partition without a valid position. With `latest`, the
+ * consumer starts at the end and skips all earlier records (kafka.offset-reset.1). */
 static void position_ask(struct world *world, uint32_t id, struct fetcher *f, struct log_view *view,
                          uint32_t place, bool latest)
 {
@@ -138,7 +142,7 @@ COLD static void unsure_look(struct world *world, uint32_t id, struct fetcher *f
     uint32_t leader = view_leader(world, view, place);
     if (part->source != 0 && source_at(world, f, part->source)->broker != leader) {
         partition_set_drop(&source_at(world, f, part->source)->asked,
-                           place); /* another one leads now */
+                           place); /* The leader has changed. */
         fetcher_changed(world, f, view, place);
     }
     if (leader == 0)
@@ -147,7 +151,8 @@ COLD static void unsure_look(struct world *world, uint32_t id, struct fetcher *f
         position_ask(world, id, f, view, place, latest);
 }
 
-/* The first place from this one on that a fetch could be sent for; *of: its source. */
+/* Returns the first partition at or after `from` for which a fetch can be sent, and sets
+ * *source_out to its source. */
 static uint32_t wanted_from(const struct world *world, const struct fetcher *f, uint32_t from,
                             struct source **of)
 {
@@ -165,7 +170,7 @@ void fetcher_look(struct world *world, uint32_t id, struct fetcher *f, struct lo
                   unsigned flags)
 {
     for (uint32_t i = 0; f->answers != view->answers && i < f->parts.count; i++)
-        partition_set_add(&f->unsure, f->first + i); /* each may have another leader */
+        partition_set_add(&f->unsure, f->first + i); /* Any partition may have a new leader. */
     f->answers = view->answers;
     PARTITION_SET_EACH(place, &f->unsure)
     fetcher_changed(world, f, view, place);
@@ -178,7 +183,7 @@ void fetcher_look(struct world *world, uint32_t id, struct fetcher *f, struct lo
         if (unsure != PARTITION_SET_END && unsure <= wanted) {
             unsure_look(world, id, f, view, unsure, (flags & FETCHER_LATEST) != 0);
             from = partition_set_has(&f->unsure, unsure) ? unsure + 1
-                                                         : unsure; /* it may be wanted now */
+                                                         : unsure; /* It may be fetchable now. */
         } else if (s != NULL) {
             fetch_from(world, id, f, view, s);
             refused = refused || s->refused != 0;
@@ -191,7 +196,7 @@ void fetcher_look(struct world *world, uint32_t id, struct fetcher *f, struct lo
         source_at(world, f, row)->refused = 0;
 }
 
-/* --- answers ---------------------------------------------------------------------------------- */
+/* --- Responses -------------------------------------------------------------------------------- */
 
 const struct partition_set *fetcher_asked(const struct world *world, const struct fetcher *f,
                                           uint32_t broker)

@@ -1,9 +1,11 @@
 /*
- * The fetches of a consumer: where it is in each partition, and what it has asked of which leader.
+ * A consumer's fetch state: its position in each partition, and its outstanding request to each
+ * leader.
  *
- * It has one fetch at a time under way to each leader, for all partitions there whose records it
- * has taken.  On the wire a fetch is as long as if it named them all.  Its payload names only those
- * that changed since the last one on that connection, and the broker remembers the others.
+ * The consumer has at most one fetch in flight per leader, which covers all of that leader's
+ * partitions that have no buffered records. On the wire, a fetch is as large as if it listed them
+ * all. Its payload lists only the partitions that changed since the last fetch on that connection,
+ * and the broker remembers the rest.
  */
 #ifndef SIM_KAFKA_FETCHER_H
 #define SIM_KAFKA_FETCHER_H
@@ -13,24 +15,27 @@
 
 enum fetcher_position { POSITION_UNKNOWN, POSITION_KNOWN, POSITION_ASKED };
 
-/* Call fetcher_changed after each change of one. */
+/* The state of one partition. Call fetcher_changed after every change to it. */
 struct fetcher_part {
     uint32_t position; /* enum fetcher_position */
-    uint32_t buffered; /* records that no poll has taken: it fetches no more until then */
-    uint64_t next;     /* offset */
-    uint32_t source;   /* its row + 1: the leader, or an earlier one that is still asked; 0: none */
-    uint32_t epoch;    /* the leader epoch of the record before `next`; 0: unknown */
+    uint32_t buffered; /* records not yet returned by a poll; fetching pauses until they are */
+    uint64_t next;     /* the next offset to fetch */
+    /* index + 1 in `sources` of its leader, or of a former leader with a fetch in flight; 0 if
+     * none */
+    uint32_t source;
+    uint32_t epoch; /* the leader epoch of the record before `next`; 0: unknown */
 };
 
 struct fetcher {
-    struct vector parts;   /* struct fetcher_part by place - first */
-    struct vector sources; /* a row for each broker that has led a part */
+    struct vector parts;   /* struct fetcher_part, indexed by place - first */
+    struct vector sources; /* one entry per broker that has led one of the partitions */
     uint32_t first;
-    uint32_t answers;            /* of the view, when the parts were last sorted by leader */
-    struct partition_set unsure; /* no position, no leader, or asked of an earlier leader */
+    uint32_t answers; /* the view's `answers` when the partitions were last grouped by leader */
+    /* partitions without a position or a leader, or in flight to a former leader */
+    struct partition_set unsure;
 };
 
-/* NULL: it does not read that one. */
+/* Returns NULL if the partition is not assigned. */
 static inline struct fetcher_part *fetcher_part(const struct world *world, const struct fetcher *f,
                                                 uint32_t place)
 {
@@ -40,21 +45,24 @@ static inline struct fetcher_part *fetcher_part(const struct world *world, const
                                  sizeof(struct fetcher_part));
 }
 
-/* It reads `count` places from `first` on; those that it has read so far are the first of them. */
+/* Assigns `count` partitions starting at `first`. Partitions that are already assigned must be
+ * the start of this range. */
 void fetcher_assign(struct world *world, struct fetcher *f, uint32_t first, uint32_t count);
 void fetcher_forget(struct world *world, struct fetcher *f);
 void fetcher_changed(struct world *world, struct fetcher *f, const struct log_view *view,
                      uint32_t place);
 
 enum fetcher_flag {
-    FETCHER_LATEST = 1, /* without a position it begins at the end */
-    FETCHER_FETCHES = 2 /* else it asks only for positions */
+    FETCHER_LATEST = 1, /* Without a position, start at the end of the log. */
+    FETCHER_FETCHES = 2 /* Without this flag, only positions are requested. */
 };
-/* Asks for what is missing, in the order of the places: leaders, positions and records. */
+/* Requests whatever is missing for each partition, in order: the leader, the position or the
+ * records. */
 void fetcher_look(struct world *world, uint32_t id, struct fetcher *f, struct log_view *view,
                   unsigned flags);
 
-/* The places that an answer from this broker is awaited for; NULL: none. */
+/* Returns the partitions in the outstanding fetch to this broker, or NULL if the broker is
+ * unknown. */
 const struct partition_set *fetcher_asked(const struct world *world, const struct fetcher *f,
                                           uint32_t broker);
 /* Applies one partition of a fetch response to the position.  Returns true if the caller should
@@ -62,9 +70,10 @@ const struct partition_set *fetcher_asked(const struct world *world, const struc
 bool fetcher_accept(struct world *world, struct fetcher_part *part, struct log_view *view,
                     const struct kafka_part *response);
 void fetcher_answered(struct world *world, struct fetcher *f, uint32_t broker);
-/* The connection to it is gone, and with it what the broker remembered. */
+/* Call this when the connection to a broker is lost, because the broker's fetch session is lost
+ * with it. */
 void fetcher_cut_off(struct world *world, struct fetcher *f, uint32_t broker);
-/* It asks again for the positions that it has asked for. */
+/* Resets the outstanding position lookups, so that they are sent again. */
 void fetcher_ask_again(struct world *world, struct fetcher *f, const struct log_view *view);
 
 #endif

@@ -1,8 +1,8 @@
 /*
- * A follower: it fetches from each leader what that one has appended, one fetch after the other.
+ * Replicates partitions as a follower, with one fetch at a time to each leader.
  *
- * When a leader's log went another way, it says up to where both may be the same, and the follower
- * cuts its own log there (KIP-101, KIP-595).
+ * If the leader's log has diverged, the leader reports the offset up to which both logs may match,
+ * and the follower truncates its own log there (KIP-101, KIP-595).
  */
 #include "sim/engine/hot.h"
 #include "sim/kafka/broker.h"
@@ -10,7 +10,8 @@
 
 #define BACKOFF_NS (100 * MS_NS) /* after an error; replica.fetch.backoff.ms is 1 s */
 
-/* Which partitions it follows there: after a change of roles or logs, and for a new connection. */
+/* Recomputes which partitions this broker follows from the peer. This is needed after a role or
+ * log changes, and on a new connection. */
 COLD static void peer_count(const struct world *world, const struct kafka_broker *b,
                             struct kafka_broker_peer *peer)
 {
@@ -24,7 +25,7 @@ COLD static void peer_count(const struct world *world, const struct kafka_broker
     peer->counted = 1;
 }
 
-/* Keeps those of which it has something to say. */
+/* Keeps only the partitions whose offset or epoch has changed since the last fetch. */
 static void untold_sift(const struct world *world, const struct kafka_broker *b,
                         struct kafka_broker_peer *peer)
 {
@@ -71,7 +72,7 @@ void follower_fetch(struct world *world, uint32_t id, uint32_t number)
     peer->counted = peer->fetches;
 }
 
-/* False: its process is gone. */
+/* Returns false if the process has exited. */
 static bool takes(struct world *world, uint32_t id, const struct kafka_part *part,
                   const uint32_t *records)
 {
@@ -87,7 +88,7 @@ static bool takes(struct world *world, uint32_t id, const struct kafka_part *par
     return true;
 }
 
-/* False: its process is gone. */
+/* Returns false if the process has exited. */
 static bool part_heard(struct world *world, uint32_t id, struct kafka_broker_peer *peer,
                        const struct kafka_part *part, const uint32_t *records)
 {
@@ -100,7 +101,8 @@ static bool part_heard(struct world *world, uint32_t id, struct kafka_broker_pee
         const struct epoch_start own = replica_epoch_end(world, r, part->epoch);
         replica_cut(world, id, part->place, own.offset < part->offset ? own.offset : part->offset,
                     LOST_BEHIND);
-    } else if (part->error == KAFKA_OFFSET_OUT_OF_RANGE) { /* the leader has deleted that */
+        /* The leader has deleted those records. */
+    } else if (part->error == KAFKA_OFFSET_OUT_OF_RANGE) {
         replica_remove(world, id, part->place, LOST_TTL);
         r->start = r->high = part->offset;
     } else if (part->error != KAFKA_OK) {

@@ -1,11 +1,13 @@
 /*
- * The coordinator of consumer groups: the leader of __consumer_offsets.
+ * The consumer group coordinator, which is the leader of __consumer_offsets.
  *
- * Who is silent for its session time-out is out, however its connection ended (kafka.group.1).
- * Then, and when somebody comes or leaves, all join anew before one of them reads on, as with the
- * default assignor (kafka.rebalance.1).  Positions and members are records of __consumer_offsets,
- * so a new coordinator knows them.  It deals the partitions out itself, as many as the group's
- * leader knows of; in Kafka that consumer does, and it takes a round trip more.
+ * A member that is silent for its session timeout is removed, regardless of how its connection
+ * ended (kafka.group.1). That, or a member joining or leaving, starts a rebalance in which all
+ * members rejoin before any of them continues, as with the default assignor (kafka.rebalance.1).
+ * Offsets and membership are records in __consumer_offsets, so a new coordinator can restore them.
+ *
+ * The coordinator itself assigns as many partitions as the group leader knows of. In real Kafka the
+ * group leader does this, which takes one more round trip.
  */
 #include "sim/engine/hot.h"
 #include "sim/kafka/broker.h"
@@ -16,7 +18,7 @@
 #define SESSION_LEAST_NS (6 * SECOND_NS)         /* group.min.session.timeout.ms */
 #define SESSION_MOST_NS  (1800 * SECOND_NS)      /* group.max.session.timeout.ms */
 #define KEPT_NS          (7 * 86400 * SECOND_NS) /* offsets.retention.minutes */
-#define OFFSET_BYTES     120u                    /* of a record with a position */
+#define OFFSET_BYTES     120u                    /* size of an offset commit record */
 
 static struct kafka_broker_group *group_at(const struct world *world, const struct kafka_broker *b,
                                            uint32_t group)
@@ -55,7 +57,7 @@ static struct group_member *member_of(const struct world *world, const struct ka
     return NULL;
 }
 
-/* --- its records ------------------------------------------------------------------------------ */
+/* --- Records in __consumer_offsets ------------------------------------------------------------ */
 
 void group_record(struct world *world, uint32_t id, uint32_t record)
 {
@@ -63,7 +65,7 @@ void group_record(struct world *world, uint32_t id, uint32_t record)
     struct kafka_broker_group *g = group_need(world, id, what->producer);
     if (g == NULL)
         return;
-    g->empty_ns = what->time_ns; /* until somebody is in it */
+    g->empty_ns = what->time_ns; /* This applies until the group has a member. */
     if (what->sequence == 0) {
         g->block = record;
         return;
@@ -76,7 +78,7 @@ void group_record(struct world *world, uint32_t id, uint32_t record)
     *(uint32_t *)vector_at(&world->region, &g->epochs, what->sequence) = what->epoch;
 }
 
-/* The members as the last generation had them: their sessions begin anew. */
+/* Restores the members of the last generation and restarts their sessions. */
 static void restore(struct world *world, struct kafka_broker_group *g)
 {
     const struct log_record *what = g->block == 0 ? NULL : log_record(world, g->block);
@@ -133,7 +135,7 @@ static bool members_write(struct world *world, uint32_t id, uint32_t group)
     return leader_append(world, id, 0, record, 1, NULL);
 }
 
-/* --- sharing the partitions ------------------------------------------------------------------- */
+/* --- Rebalancing ------------------------------------------------------------------------------ */
 
 static void joined_say(struct world *world, uint32_t id, uint32_t group, struct group_member *m)
 {
@@ -163,7 +165,7 @@ void group_resign(struct world *world, uint32_t id)
     }
 }
 
-/* How many of the group come before this one, in the order in which they were added. */
+/* Returns the member's rank in the group, by the order in which the components were added. */
 static uint32_t rank_of(const struct world *world, const struct kafka_broker_group *g,
                         const struct group_member *m)
 {
@@ -176,7 +178,8 @@ static uint32_t rank_of(const struct world *world, const struct kafka_broker_gro
     return before;
 }
 
-/* RangeAssignor: partitions in a row, the first ones get the rest; who is too many gets none. */
+/* Completes a rebalance like RangeAssignor. Each member gets a contiguous range, the first
+ * members share the remainder, and surplus members get nothing. */
 static void completes(struct world *world, uint32_t id, uint32_t group)
 {
     struct kafka_broker_group *g = group_at(world, kafka_broker_of(world, id), group);
@@ -211,7 +214,7 @@ static void looks(struct world *world, uint32_t id, uint32_t group)
         completes(world, id, group);
 }
 
-/* All have to join again, at the latest when the slowest must have polled. */
+/* Starts a rebalance. All members must rejoin within the longest max.poll.interval in the group. */
 static void rebalances(struct world *world, uint32_t id, uint32_t group)
 {
     struct kafka_broker_group *g = group_at(world, kafka_broker_of(world, id), group);
@@ -235,7 +238,7 @@ COLD static void member_gone(struct world *world, uint32_t id, uint32_t group, u
     looks(world, id, group);
 }
 
-/* --- requests --------------------------------------------------------------------------------- */
+/* --- Requests --------------------------------------------------------------------------------- */
 
 COLD static void join(struct world *world, uint32_t id, uint32_t channel,
                       const struct message *what)
@@ -332,7 +335,7 @@ void group_asked(struct world *world, uint32_t id, uint32_t channel, const struc
     bool session = what->kafka.offset >= SESSION_LEAST_NS && what->kafka.offset <= SESSION_MOST_NS;
     if (g != NULL && what->type == KAFKA_JOIN && session) {
         join(world, id, channel, what);
-        return; /* it is answered when all have joined */
+        return; /* The response is sent once all members have joined. */
     }
     if (g != NULL && what->type == KAFKA_JOIN)
         answer.kafka.error = KAFKA_INVALID_SESSION_TIMEOUT;
@@ -355,7 +358,7 @@ void group_asked(struct world *world, uint32_t id, uint32_t channel, const struc
     kafka_broker_answer(world, id, channel, serial, &answer);
 }
 
-/* --- time ------------------------------------------------------------------------------------- */
+/* --- Timeouts --------------------------------------------------------------------------------- */
 
 static void group_look(struct world *world, uint32_t id, uint32_t group)
 {
@@ -379,7 +382,7 @@ static void group_look(struct world *world, uint32_t id, uint32_t group)
                  world->now_ns < g->began_ns + member_at(world, g, 0)->poll_ns;
     g->came = 0;
     if (waits)
-        g->until_ns = world->now_ns + FIRST_DELAY_NS; /* others may come */
+        g->until_ns = world->now_ns + FIRST_DELAY_NS; /* More members may arrive. */
     else
         completes(world, id, group);
 }

@@ -1,9 +1,9 @@
-/* What Kafka's messages are called, how long they are, and which partition a key belongs to. */
+/* Defines the names and sizes of Kafka's messages, and maps keys to partitions. */
 #include "sim/kafka/kafka.h"
 
 #include "sim/net/protocol.h"
 
-/* Of the header with a client's name, and the fixed fields. */
+/* The base size of each message: the header with a client ID, and the fixed fields. */
 static const uint16_t lengths[] = {
     [KAFKA_METADATA & 0xff] = 60,
     [KAFKA_METADATA_TOLD & 0xff] = 90,
@@ -36,7 +36,7 @@ struct message kafka_message(enum kafka_type type)
     return (struct message){.bytes = lengths[type & 0xff], .type = (uint16_t)type};
 }
 
-/* --- keys ------------------------------------------------------------------------------------- */
+/* --- Keys ------------------------------------------------------------------------------------- */
 
 /* org.apache.kafka.common.utils.Utils.murmur2 */
 static uint32_t murmur2(const unsigned char *at, size_t bytes)
@@ -74,7 +74,7 @@ uint32_t kafka_partition(uint64_t key, uint32_t partitions)
     return (murmur2((const unsigned char *)words, text.used) & 0x7fffffffu) % partitions;
 }
 
-/* --- for people ------------------------------------------------------------------------------- */
+/* --- Descriptions for display ----------------------------------------------------------------- */
 
 static void place_words(struct text *text, const struct message *message)
 {
@@ -114,7 +114,7 @@ static void error_words(struct text *text, const struct message *message)
     text_add(text, error_names[message->kafka.error]);
 }
 
-/* Binary: nothing of it is text. */
+/* The protocol is binary, so there is no text to show. */
 static void bytes_spell(struct spelling *to, const struct message *message, const char *wire)
 {
     (void)message;

@@ -1,9 +1,9 @@
 /*
- * What is said to a Kafka broker and between brokers.
+ * The messages of the Kafka protocol, between clients and brokers and among brokers.
  *
- * A message names a partition by its place in the table of all: 0 is __consumer_offsets, the
- * topic's partitions follow.  Records stand in a table that all share (shared.h), and a message
- * names them.
+ * A message identifies a partition by its `place`, an index in which 0 is __consumer_offsets and
+ * the topic's partitions follow. Records are stored once in a shared table (shared.h), and messages
+ * carry their IDs.
  */
 #ifndef SIM_KAFKA_KAFKA_H
 #define SIM_KAFKA_KAFKA_H
@@ -12,31 +12,34 @@
 
 enum kafka_type {
     KAFKA_METADATA = PROTOCOL_OF(KIND_KAFKA) << PROTOCOL_SHIFT,
-    KAFKA_METADATA_TOLD, /* payload: struct kafka_leader of each place */
+    KAFKA_METADATA_TOLD, /* payload: a struct kafka_leader for each partition */
     KAFKA_PRODUCE, /* first, count: records; flags: enum kafka_acks; tag: the producer's batch */
     KAFKA_PRODUCED,
-    KAFKA_FETCH, /* payload: struct kafka_wish; flags: KAFKA_ALL: it forgets what it asked before */
-    KAFKA_FETCHED,      /* payload: struct kafka_part, each with its records' numbers behind it */
-    KAFKA_LIST_OFFSETS, /* first: 1 the end, 0 the beginning */
+    /* payload: struct kafka_fetch_position; flags: KAFKA_ALL resets the fetch session */
+    KAFKA_FETCH,
+    KAFKA_FETCHED,      /* payload: struct kafka_part, each followed by its record IDs */
+    KAFKA_LIST_OFFSETS, /* first: 1 for the end of the log, 0 for its start */
     KAFKA_OFFSET,
-    KAFKA_JOIN,   /* place: the group; offset: session time-out, ns; first: max.poll.interval, ms;
-                     epoch: partitions that it knows of */
-    KAFKA_JOINED, /* flags: KAFKA_LEADS: it leads the group */
+    /* place: the group; offset: session timeout in ns; first: max.poll.interval in ms; epoch:
+     * the partition count that the member knows */
+    KAFKA_JOIN,
+    KAFKA_JOINED, /* flags: KAFKA_LEADS if the member is the group leader */
     KAFKA_HEARTBEAT,
     KAFKA_HEARTBEAT_TOLD,
     KAFKA_LEAVE,
     KAFKA_LEFT,
-    KAFKA_FETCH_COMMITTED, /* place: the group; first, count: places */
-    KAFKA_POSITIONS,       /* payload: struct kafka_position of each, KAFKA_NO_OFFSET: none */
-    KAFKA_COMMIT,          /* payload: struct kafka_position */
+    KAFKA_FETCH_COMMITTED, /* place: the group; first, count: a range of partitions */
+    /* payload: a struct kafka_position for each, with KAFKA_NO_OFFSET if none is committed */
+    KAFKA_POSITIONS,
+    KAFKA_COMMIT, /* payload: struct kafka_position */
     KAFKA_COMMITTED,
-    /* Between brokers.  Numbers of versions of the metadata are those of shared.h. */
-    KAFKA_VOTE, /* epoch: term; first: its last version */
+    /* Messages between brokers. Metadata versions are numbered as in shared.h. */
+    KAFKA_VOTE, /* epoch: the term; first: the candidate's latest version */
     KAFKA_VOTED,
-    KAFKA_APPEND, /* epoch: term; first: the last version; count: the one that most have */
+    KAFKA_APPEND, /* epoch: the term; first: the latest version; count: the committed version */
     KAFKA_APPENDED,
-    KAFKA_BROKER_HEARTBEAT, /* first: life of its process; flags: 1 it wants to shut down */
-    KAFKA_ALTER_PARTITION   /* first: the in-sync set; count: the partition's version */
+    KAFKA_BROKER_HEARTBEAT, /* first: the process generation; flags: 1 if it wants to shut down */
+    KAFKA_ALTER_PARTITION   /* first: the new ISR; count: the partition's version */
 };
 
 enum kafka_error {
@@ -49,7 +52,7 @@ enum kafka_error {
     KAFKA_INVALID_PRODUCER_EPOCH,
     KAFKA_MESSAGE_TOO_LARGE,
     KAFKA_OFFSET_OUT_OF_RANGE,
-    KAFKA_DIVERGING, /* epoch, offset: up to where their logs may be the same */
+    KAFKA_DIVERGING, /* epoch, offset: the point up to which both logs may match */
     KAFKA_NOT_COORDINATOR,
     KAFKA_REBALANCE_IN_PROGRESS,
     KAFKA_UNKNOWN_MEMBER,
@@ -58,14 +61,14 @@ enum kafka_error {
 };
 
 enum kafka_acks { KAFKA_ACKS_ALL, KAFKA_ACKS_LEADER, KAFKA_ACKS_NONE };
-#define KAFKA_RETRY 4u /* of KAFKA_PRODUCE: it was sent before */
+#define KAFKA_RETRY 4u /* flag of KAFKA_PRODUCE: the batch was sent before */
 #define KAFKA_ALL   1u
 #define KAFKA_LEADS 1u
 
 #define KAFKA_NO_OFFSET UINT64_MAX
 
 struct kafka_leader {
-    uint32_t component; /* 0: none */
+    uint32_t component; /* 0 if there is no leader */
     uint32_t epoch;
 };
 
@@ -90,7 +93,8 @@ struct kafka_position {
     uint64_t offset; /* of the next record to read */
 };
 
-/* Bytes of a part in a payload, with its records' numbers: the next one begins behind them. */
+/* Returns the size of one partition's entry in a payload, including its record IDs. The next
+ * entry follows it. */
 static inline uint32_t kafka_part_bytes(uint32_t count)
 {
     return (uint32_t)sizeof(struct kafka_part) + (count + 1) / 2 * 8;
@@ -101,15 +105,17 @@ static inline bool kafka_is(const struct message *message)
     return message_protocol(message) == PROTOCOL_OF(KIND_KAFKA);
 }
 
-/* A message of this type; what its payload and its records take is added by who writes them. */
+/* Returns a message of this type with its base size. The caller adds the size of the payload and
+ * the records. */
 struct message kafka_message(enum kafka_type type);
 
-/* Bytes of a record batch in the log and on the wire: a header for each batch, then the records. */
+/* The overhead of a record batch in the log and on the wire: one header per batch, and a fixed
+ * size per record. */
 #define KAFKA_BATCH_BYTES  61u
 #define KAFKA_RECORD_BYTES 10u
 
-void kafka_key_add(struct text *text, uint64_t key); /* "k:NUMBER" */
-/* partition = (murmur2(key) & 0x7fffffff) % partitions, of the key (kafka.order.1). */
+void kafka_key_add(struct text *text, uint64_t key); /* Appends "k:NUMBER". */
+/* Returns the key's partition: (murmur2(key) & 0x7fffffff) % partitions (kafka.order.1). */
 uint32_t kafka_partition(uint64_t key, uint32_t partitions);
 
 extern const struct protocol kafka_protocol;

@@ -1,9 +1,10 @@
 /*
- * A leader: it appends what producers bring, and tells how far all in sync are.
+ * The partition leader, which appends produced records and maintains the ISR and the high
+ * watermark.
  *
- * The high watermark is the end of the slowest replica in sync.  Up to there consumers read, and
- * acks=all is answered (kafka.acks.1, kafka.visible.1); with fewer in sync than
- * min.insync.replicas it stands still (kafka.min-insync.1).
+ * The high watermark is the end offset of the slowest in-sync replica. Consumers read up to it, and
+ * acks=all writes are acknowledged up to it (kafka.acks.1, kafka.visible.1). It does not advance
+ * while the ISR is smaller than min.insync.replicas (kafka.min-insync.1).
  */
 #include "sim/engine/hot.h"
 #include "sim/kafka/broker.h"
@@ -16,7 +17,7 @@ static struct kafka_broker_follower *follower_at(const struct world *world, cons
     return node > r->followers.count ? NULL : vector_at(&world->region, &r->followers, node - 1);
 }
 
-/* Has the set at least so many? */
+/* Returns whether the bit set has at least `count` members. */
 static bool has_at_least(uint32_t set, uint64_t count)
 {
     for (; set != 0 && count != 0; count--)
@@ -24,7 +25,7 @@ static bool has_at_least(uint32_t set, uint64_t count)
     return count == 0;
 }
 
-/* min.insync.replicas are in sync, or as many as there are copies. */
+/* Returns whether the ISR has min.insync.replicas members, or contains all replicas. */
 static bool enough(const struct world *world, uint32_t id, uint32_t place, const struct replica *r)
 {
     if (has_at_least(r->isr, place == 0 ? 1 : parameter_get(world, id, KAFKA_BROKER_MIN_INSYNC)))
@@ -33,7 +34,7 @@ static bool enough(const struct world *world, uint32_t id, uint32_t place, const
     return has_at_least(r->isr, (uint64_t)__builtin_popcount(copies));
 }
 
-/* --- answers that wait ------------------------------------------------------------------------ */
+/* --- Delayed responses ------------------------------------------------------------------------ */
 
 static void wait_answer(struct world *world, uint32_t id, uint32_t place,
                         const struct kafka_broker_wait *wait, enum kafka_error error)
@@ -47,7 +48,7 @@ static void wait_answer(struct world *world, uint32_t id, uint32_t place,
     kafka_broker_answer(world, id, wait->channel, wait->serial, &answer);
 }
 
-/* All of them up to this offset. */
+/* Sends all delayed responses up to offset `end`. */
 static void waits_end(struct world *world, uint32_t id, uint32_t place, uint64_t end,
                       enum kafka_error error)
 {
@@ -60,7 +61,7 @@ static void waits_end(struct world *world, uint32_t id, uint32_t place, uint64_t
         r->waits_first++;
         wait_answer(world, id, place, &wait, error);
     }
-    if (r->waits.count != 0) { /* its room is used again */
+    if (r->waits.count != 0) { /* Keep the storage for reuse. */
         memset(vector_at(&world->region, &r->waits, 0), 0,
                (size_t)r->waits.count * r->waits.item_bytes);
         r->waits.count = r->waits_first = 0;
@@ -102,7 +103,7 @@ void leader_high(struct world *world, uint32_t id, uint32_t place)
         waits_end(world, id, place, r->high, KAFKA_OK);
 }
 
-/* --- in-sync sets ----------------------------------------------------------------------------- */
+/* --- The in-sync replica set (ISR) ------------------------------------------------------------ */
 
 static void isr_ask(struct world *world, uint32_t id, uint32_t place, uint32_t set)
 {
@@ -121,7 +122,8 @@ static void isr_ask(struct world *world, uint32_t id, uint32_t place, uint32_t s
         peers_say(world, id, peer, &ask);
 }
 
-/* Who has all that is committed, and all of before this leader's time, is in sync again. */
+/* A follower rejoins the ISR once it has all committed records and all records from before this
+ * leader's epoch. */
 COLD static void isr_grow(struct world *world, uint32_t id, uint32_t place, uint32_t node)
 {
     const struct kafka_broker *b = kafka_broker_of(world, id);
@@ -151,14 +153,16 @@ static void isr_shrink(struct world *world, uint32_t id, uint32_t place)
         isr_ask(world, id, place, set);
 }
 
-/* --- producing -------------------------------------------------------------------------------- */
+/* --- Produce requests ------------------------------------------------------------------------- */
 
-/* Looks whether a batch of an idempotent producer is the next one. */
+/* Checks that an idempotent producer's batch is the next in sequence, and sets *is_duplicate if
+ * it was already appended. */
 static enum kafka_error sequence_check(const struct world *world, const struct replica *r,
                                        uint32_t first, bool *again)
 {
     const struct log_record *record = log_record(world, first);
-    uint32_t next = record->sequence; /* of one that was never heard of, in a log with a past */
+    /* An unknown producer's sequence is accepted if old records have been deleted. */
+    uint32_t next = record->sequence;
     if (record->producer == 0)
         return KAFKA_OK;
     if (r->start == 0)
@@ -167,7 +171,8 @@ static enum kafka_error sequence_check(const struct world *world, const struct r
         const struct sequence *s = vector_at(&world->region, &r->sequences, i);
         if (s->producer != record->producer)
             continue;
-        if (record->epoch < s->epoch) /* an old request: its records may have come anew */
+        /* This request is stale, and its records may have been resent. */
+        if (record->epoch < s->epoch)
             return KAFKA_INVALID_PRODUCER_EPOCH;
         next = record->epoch == s->epoch ? s->next : 0;
     }
@@ -175,10 +180,11 @@ static enum kafka_error sequence_check(const struct world *world, const struct r
     return record->sequence > next ? KAFKA_OUT_OF_ORDER_SEQUENCE : KAFKA_OK;
 }
 
-/* Records do not lie exactly in the order of their times. */
+/* Records are not stored in exact timestamp order. */
 #define SLACK_NS (5 * SECOND_NS)
 
-/* Did an earlier attempt bring it here?  That is not older than its request. */
+/* Returns whether an earlier attempt already appended this write. The search stops at records
+ * that are older than the original request. */
 COLD static bool has_already(const struct world *world, const struct replica *r, uint32_t record)
 {
     const struct log_record *what = log_record(world, record);
@@ -193,7 +199,7 @@ COLD static bool has_already(const struct world *world, const struct replica *r,
     return false;
 }
 
-/* False: the disk is full, and the process is gone. */
+/* Returns false if the disk is full and the process has exited. */
 static bool appends(struct world *world, uint32_t id, uint32_t socket, const struct message *what)
 {
     uint32_t root = kafka_broker_root(world, id), place = what->kafka.place;
@@ -203,7 +209,7 @@ static bool appends(struct world *world, uint32_t id, uint32_t socket, const str
         uint32_t write = log_record(world, record)->write;
         if (write == 0 && !replica_append(world, id, place, record, r->epoch))
             return false;
-        if (write == 0) /* a message of a chat: sim/net/bus_message.h has its account */
+        if (write == 0) /* Chat messages are accounted for in sim/net/bus_message.h. */
             continue;
         bool again = (what->flags & ~KAFKA_RETRY) != KAFKA_ACKS_NONE &&
                      ledger_times(world, write) != 0 && has_already(world, r, record);
@@ -212,7 +218,8 @@ static bool appends(struct world *world, uint32_t id, uint32_t socket, const str
         message_tracking_append(world, root, write, again);
         trace(world, id, TRACE_LOG_APPENDED, write, replica_end(r) - 1);
         if (message_tracking_take(world, socket, MESSAGE_TRACKING_TO_BROKER, write))
-            message_tracking_drop(world, write, LOST_SOCKET); /* the socket's copy */
+            /* Drop the copy that was in the socket. */
+            message_tracking_drop(world, write, LOST_SOCKET);
     }
     return true;
 }
@@ -246,8 +253,8 @@ void leader_produce(struct world *world, uint32_t id, uint32_t channel, const st
     if (error == KAFKA_OK)
         error = sequence_check(world, r, what->kafka.first, &again);
     if (error != KAFKA_OK && acks == KAFKA_ACKS_NONE) {
-        kafka_broker_channels_close(world, id,
-                                    channel); /* it waits for no answer: so it hears of it */
+        /* With acks=0 there is no response, so the close signals the error. */
+        kafka_broker_channels_close(world, id, channel);
         return;
     }
     if (error != KAFKA_OK) {
@@ -281,7 +288,7 @@ bool leader_append(struct world *world, uint32_t id, uint32_t place, uint32_t fi
     return true;
 }
 
-/* --- its time --------------------------------------------------------------------------------- */
+/* --- Gaining and losing leadership ------------------------------------------------------------ */
 
 void leader_begin(struct world *world, uint32_t id, uint32_t place)
 {
@@ -310,7 +317,7 @@ void leader_end(struct world *world, uint32_t id, uint32_t place)
     replica_answers(world, r, false);
 }
 
-/* --- fetching --------------------------------------------------------------------------------- */
+/* --- Follower progress ------------------------------------------------------------------------ */
 
 void leader_follower_wake(const struct world *world, const struct kafka_broker *b,
                           struct kafka_broker_channel *c, uint32_t place)
@@ -330,7 +337,8 @@ void leader_follower_wake_all(const struct world *world, const struct kafka_brok
     leader_follower_wake(world, b, c, place);
 }
 
-/* A follower asks for what comes next: it has all before. */
+/* Updates a follower's progress in one partition. Its fetch offset implies that it has all
+ * earlier records. */
 static void follower_says(struct world *world, uint32_t id, struct kafka_broker_channel *c,
                           uint32_t place)
 {
@@ -344,7 +352,7 @@ static void follower_says(struct world *world, uint32_t id, struct kafka_broker_
     struct kafka_broker_follower *f = follower_at(world, r, c->follower);
     const struct epoch_start same = replica_epoch_end(world, r, wish->epoch);
     if (f == NULL || same.epoch != wish->epoch || wish->offset > same.offset)
-        return; /* its log went another way: it hears so */
+        return; /* Its log has diverged, which the fetch response will report. */
     bool has_all = wish->offset >= replica_end(r), more = wish->offset != f->end;
     if (has_all)
         f->caught_ns = world->now_ns;
@@ -376,7 +384,7 @@ void leader_follower_says(struct world *world, uint32_t id, uint32_t channel)
     {
         follower_says(world, id, c, place);
         if (channel > b->channels.count)
-            return; /* its process is gone */
+            return; /* The process has exited. */
     }
 }
 

@@ -1,17 +1,17 @@
-/* A set of partitions, by their places.  Going through it takes time only for those in it. */
+/* A bit set of partition indexes. Iterating takes time only for its members. */
 #ifndef SIM_KAFKA_PARTITION_SET_H
 #define SIM_KAFKA_PARTITION_SET_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
-#define PARTITION_SET_MOST 1024u /* __consumer_offsets, and the most partitions of a topic */
+#define PARTITION_SET_MOST 1024u /* __consumer_offsets plus a topic's maximum partitions */
 #define PARTITION_SET_END  UINT32_MAX
 
-/* Zero is an empty one. */
+/* A zeroed struct is an empty set. */
 struct partition_set {
     uint32_t count;
-    uint32_t used; /* a bit for each of `words` that is not 0 */
+    uint32_t used; /* one bit for each nonzero element of `words` */
     uint64_t words[PARTITION_SET_MOST / 64];
 };
 
@@ -52,8 +52,8 @@ static inline void partition_set_clear(struct partition_set *set)
     set->count = 0;
 }
 
-/* Returns the smallest member >= `from`, or PARTITION_SET_END.  `from` must be below
- * PARTITION_SET_MOST. */
+/* Returns the smallest member >= `from`, or PARTITION_SET_END. `from` must be below
+ * PARTITION_SET_MAX. */
 static inline uint32_t partition_set_from(const struct partition_set *set, uint32_t from)
 {
     uint64_t rest = set->words[from / 64] >> from % 64;
@@ -66,7 +66,7 @@ static inline uint32_t partition_set_from(const struct partition_set *set, uint3
     return word * 64 + (uint32_t)__builtin_ctzll(set->words[word]);
 }
 
-/* In rising order.  The set may change meanwhile. */
+/* Iterates in ascending order. The set may be modified during the loop. */
 #define PARTITION_SET_EACH(place, set)                                                             \
     for (uint32_t place = partition_set_from(set, 0); place != PARTITION_SET_END;                  \
          place = partition_set_from(set, place + 1))

@@ -1,4 +1,7 @@
-/* What a log's partitions and their readers look like, and the table of `report partitions`. */
+/*
+ * Reports the state of Kafka partitions and their consumers, and prints the table of `report
+ * partitions`.
+ */
 #include "sim/kafka/partition_view.h"
 
 #include "sim/engine/text_table.h"
@@ -50,7 +53,7 @@ bool partitions_have_majority(const struct world *world, uint32_t log)
     return well >= kafka_broker_majority(world, log);
 }
 
-/* --- groups ----------------------------------------------------------------------------------- */
+/* --- Consumer groups -------------------------------------------------------------------------- */
 
 static const struct kafka_broker_group *group_of(const struct world *world, uint32_t log,
                                                  uint32_t group)
@@ -77,7 +80,8 @@ const char *partition_group_name(const struct world *world, uint32_t group)
     return log_group_name(world, group);
 }
 
-/* Of the record at an offset before the end; where that is deleted, of the first that is left. */
+/* Returns the timestamp of the record at `offset`, or of the oldest remaining record if that one
+ * was deleted. */
 static uint64_t record_time(const struct world *world, uint32_t log, uint32_t place,
                             uint64_t offset)
 {
@@ -115,7 +119,7 @@ struct partition_reader partition_reader(const struct world *world, uint32_t log
     return reader;
 }
 
-/* --- the table -------------------------------------------------------------------------------- */
+/* --- The report table ------------------------------------------------------------------------- */
 
 static void set_add(struct text *text, const struct world *world, uint32_t log, uint32_t set)
 {

@@ -1,43 +1,47 @@
 /*
- * A log for who looks at the world: who leads each partition, who is in sync, and how far each
- * group of readers is.
+ * Read-only queries about a Kafka cluster: each partition's leader and ISR, and each consumer
+ * group's progress. The `broker` argument is any broker of the cluster.
  */
 #ifndef SIM_KAFKA_PARTITION_VIEW_H
 #define SIM_KAFKA_PARTITION_VIEW_H
 
 #include "sim/engine/world.h"
 
-/* Of the topic; `log` is any of its brokers.  Sets of brokers have a bit for each, by the number of
- * partition_broker. */
+/* The state of one of the topic's partitions. A set of brokers has one bit per broker, indexed
+ * as in partition_broker. */
 struct partition_seat {
-    uint32_t leader; /* a component; 0: none */
-    uint32_t first;  /* who led it first, and leads it again when all is well */
+    uint32_t leader; /* a component ID, or 0 if there is no leader */
+    uint32_t first;  /* the preferred leader */
     uint32_t replicas, isr;
-    uint64_t end; /* offset behind the last record */
+    uint64_t end; /* the offset after the last record */
 };
 uint32_t partitions_count(const struct world *world, uint32_t log);
 struct partition_seat partition_seat(const struct world *world, uint32_t log, uint32_t partition);
-uint32_t partition_brokers(const struct world *world, uint32_t log); /* how many there ever were */
-uint32_t partition_broker(const struct world *world, uint32_t log, uint32_t i); /* 0: removed */
+uint32_t partition_brokers(const struct world *world, uint32_t log); /* Includes removed brokers. */
+/* Returns 0 if it was removed. */
+uint32_t partition_broker(const struct world *world, uint32_t log, uint32_t i);
 
-/* Most brokers run, so that the controllers can change something. */
+/* Returns whether a majority of the brokers is running, so that the controllers can change the
+ * metadata. */
 bool partitions_have_majority(const struct world *world, uint32_t log);
 
-/* Groups that have ever read the log, by their numbers: the one after `group`; 0 at the end. */
+/* Iterates over the consumer groups that have members or committed offsets. Returns the group
+ * after `group`, or 0 at the end. */
 uint32_t partition_group_next(const struct world *world, uint32_t log, uint32_t group);
 const char *partition_group_name(const struct world *world, uint32_t group);
 struct partition_reader {
-    uint32_t worker;   /* that has to read it, as the group last shared; 0: nobody */
-    bool away;         /* its process does not run, or is paused */
-    bool known;        /* the group has a position there */
-    uint64_t lag;      /* records that it has not committed */
-    uint64_t since_ns; /* the time of the first of them */
-    /* While it is away: when the group notices, and shares its partitions among the others. */
+    uint32_t worker;   /* the consumer assigned in the last rebalance, or 0 */
+    bool away;         /* Its process is down or paused. */
+    bool known;        /* The group has a committed offset here. */
+    uint64_t lag;      /* records after the committed offset */
+    uint64_t since_ns; /* timestamp of the oldest of them */
+    /* While the consumer is away: the time at which its session expires and its partitions are
+     * reassigned. */
     uint64_t until_ns;
 };
 struct partition_reader partition_reader(const struct world *world, uint32_t log, uint32_t group,
                                          uint32_t partition);
 
-extern const struct kind_report partition_table; /* report partitions */
+extern const struct kind_report partition_table; /* `report partitions` */
 
 #endif

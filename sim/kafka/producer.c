@@ -18,7 +18,7 @@ struct sender sender_default(struct world *world, uint32_t id, struct producer *
                            .ended = ended};
 }
 
-/* --- records ---------------------------------------------------------------------------------- */
+/* --- Records ---------------------------------------------------------------------------------- */
 
 static struct producer_record *record_at(const struct world *world, const struct producer *p,
                                          uint32_t row)
@@ -117,7 +117,7 @@ uint32_t producer_send(const struct sender *s, const struct producer_record *rec
     return row;
 }
 
-/* --- batches ---------------------------------------------------------------------------------- */
+/* --- Batches ---------------------------------------------------------------------------------- */
 
 static struct row_links batch_links(const struct world *world, const struct producer *p)
 {
@@ -193,7 +193,7 @@ static void batch_retry(struct world *world, struct producer *p, uint32_t row)
     lane_list(world, p, batch->place, true);
 }
 
-/* --- sending ---------------------------------------------------------------------------------- */
+/* --- Sending ---------------------------------------------------------------------------------- */
 
 /* With acks=0, a record counts as acknowledged while it is still in the socket. */
 static void batch_written(const struct sender *s, uint32_t row, uint32_t broker)
@@ -300,7 +300,7 @@ void producer_flush(const struct sender *s)
     }
 }
 
-/* --- timeouts --------------------------------------------------------------------------------- */
+/* --- Timeouts --------------------------------------------------------------------------------- */
 
 uint64_t producer_deadline(const struct world *world, const struct producer *p, uint64_t linger_ns,
                            uint64_t oldest_ns)
@@ -393,7 +393,7 @@ void producer_expire_older(const struct sender *s, uint64_t timeout_ns)
         producer_expire(s, p->by_age.first);
 }
 
-/* --- responses -------------------------------------------------------------------------------- */
+/* --- Responses -------------------------------------------------------------------------------- */
 
 /* A single record fails.  Kafka 3.9 splits a larger batch into batches of batch.size, which gives
  * the same batch again, so it is sent until it expires. */

@@ -67,7 +67,7 @@ struct sender sender_default(struct world *world, uint32_t id, struct producer *
 bool producer_has_room(const struct producer *producer, uint32_t value_bytes);
 /* Buffers a record.  Returns its index, or 0 if it has failed already. */
 uint32_t producer_send(const struct sender *sender, const struct producer_record *record);
-/* Sends the batches that are ready.  The owner calls view_look first. */
+/* Sends the batches that are ready. The owner calls view_refresh_metadata first. */
 void producer_flush(const struct sender *sender);
 void producer_response(const struct sender *sender, uint32_t broker,
                        const struct message *response);

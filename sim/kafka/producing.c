@@ -1,11 +1,15 @@
-/* The checks of Kafka's producer (KafkaProducer.java), and what an app logs of them. */
+/*
+ * Implements the checks of Kafka's producer (KafkaProducer.java) and the exceptions that an app
+ * logs for them.
+ */
 #include "sim/kafka/producing.h"
 
 #include "sim/kafka/view.h"
 
-#define OVERHEAD_BYTES 21u /* the most that a record's own fields take */
+#define OVERHEAD_BYTES 21u /* maximum size of a record's own fields */
 
-/* The usual value gives way to a long linger.ms; who sets one has to know. */
+/* The default delivery timeout is accepted with any linger.ms, but another value must be long
+ * enough. */
 bool producing_fits(uint64_t delivery_ns, uint64_t linger_ns)
 {
     return delivery_ns == PRODUCING_DELIVERY_NS || delivery_ns >= linger_ns + VIEW_REQUEST_NS;
@@ -37,7 +41,7 @@ const char *producer_error_text(enum producer_error error)
     }
 }
 
-/* Of a length, as a varint of which the lowest bit is the sign. */
+/* Returns the size of a length encoded as a varint whose lowest bit is the sign. */
 static uint32_t length_bytes(uint32_t length)
 {
     uint32_t bytes = 1;
@@ -46,7 +50,8 @@ static uint32_t length_bytes(uint32_t length)
     return bytes;
 }
 
-/* The most that the record can take in a batch of its own (estimateSizeInBytesUpperBound). */
+/* Returns an upper bound for the record's size in a batch of its own
+ * (estimateSizeInBytesUpperBound). */
 uint32_t producing_record_bytes(uint64_t key, uint32_t value_bytes)
 {
     char words[24];

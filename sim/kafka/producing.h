@@ -1,18 +1,16 @@
-/*
- * What Kafka's producer refuses by itself, before a broker hears of it.
- */
+/* The checks that Kafka's producer makes locally, before it contacts a broker. */
 #ifndef SIM_KAFKA_PRODUCING_H
 #define SIM_KAFKA_PRODUCING_H
 
 #include "sim/engine/world.h"
 
-/* As they are when nobody sets them. */
+/* The default settings. */
 #define PRODUCING_REQUEST_BYTES (1u << 20)        /* max.request.size */
 #define PRODUCING_MEMORY_BYTES  (32u << 20)       /* buffer.memory */
 #define PRODUCING_DELIVERY_NS   (120 * SECOND_NS) /* delivery.timeout.ms */
 #define PRODUCING_MAX_BLOCK_NS  (60 * SECOND_NS)  /* max.block.ms */
 
-/* The row of a process that has a Kafka producer. */
+/* The parameter row for a process that has a Kafka producer. */
 #define PRODUCING_MAX_BLOCK_ROW                                                                                       \
     {                                                                                                                 \
         "max.block.ms", UNIT_MS, 1, INT32_MAX, "60000", NULL, true,                                                   \
@@ -24,7 +22,7 @@
     "ConfigException: delivery.timeout.ms should be equal to or larger than linger.ms + "          \
     "request.timeout.ms"
 
-/* Why send() failed for good.  The values continue enum refusal, with which they are counted. */
+/* Why send() failed permanently. The values continue enum refusal, with which they are counted. */
 enum producer_error {
     PRODUCER_BAD_CONFIG = 64,
     PRODUCER_REQUEST_TOO_LARGE,
@@ -34,15 +32,15 @@ enum producer_error {
 };
 const char *producer_error_text(enum producer_error error);
 
-/* Can a producer be made with these settings? */
+/* Returns whether a producer can be constructed with these settings. */
 bool producing_fits(uint64_t delivery_ns, uint64_t linger_ns);
-void producing_unfit(struct world *world, uint32_t id); /* no: the log of `id` says why */
+void producing_unfit(struct world *world, uint32_t id); /* Logs why the construction failed. */
 
-/* send() of a record; `most_bytes`: max.request.size.  False: it is too large, and the log of `id`
- * says so. */
+/* Checks a record's size as send() does. `max_bytes` is max.request.size. If the record is too
+ * large, logs the exception for `id` and returns false. */
 bool producing_takes(struct world *world, uint32_t id, uint64_t key, uint32_t value_bytes,
                      uint64_t most_bytes);
-/* The broker refused it: message.max.bytes. */
+/* Logs that the broker rejected a record because of message.max.bytes. */
 void producing_refused(struct world *world, uint32_t id);
 
 /* Returns the size that the producer compares with max.request.size. */

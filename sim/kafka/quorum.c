@@ -1,10 +1,10 @@
 /*
- * The controllers agree on the metadata by Raft.
+ * The Raft consensus with which the controllers agree on the metadata.
  *
- * All that a log would say stands in its last version, so a node keeps only that one, as if it took
- * a snapshot with each entry.  A version counts when most nodes have it on their disks.  A node
- * that hears nothing from the leader for controller.quorum.fetch.timeout.ms wants to lead; where a
- * leader is heard nobody votes for another (KIP-996).
+ * The latest version contains the whole state, so a node keeps only that version, as if it took a
+ * snapshot after every entry. A version is committed once a majority has it on disk. A node that
+ * receives nothing from the leader for controller.quorum.fetch.timeout.ms starts an election. A
+ * node that still has contact with a leader does not vote for another (KIP-996).
  */
 #include "sim/kafka/broker.h"
 #include "sim/machine/machine.h"
@@ -13,7 +13,7 @@
 #define FETCH_TIMEOUT_NS    (2 * SECOND_NS)
 #define ELECTION_TIMEOUT_NS SECOND_NS
 #define APPEND_NS           (500 * MS_NS)
-#define RESIGN_NS           (3 * SECOND_NS) /* 1.5 times the fetch time-out without a majority */
+#define RESIGN_NS           (3 * SECOND_NS) /* 1.5 times the fetch timeout without a majority */
 
 static void sync_last(struct world *world, uint32_t id)
 {
@@ -43,9 +43,9 @@ static void append_all(struct world *world, uint32_t id)
         peers_say(world, id, i, &append);
 }
 
-/* --- leading ---------------------------------------------------------------------------------- */
+/* --- Leader ----------------------------------------------------------------------------------- */
 
-/* Nodes that have this version, or a newer one, on their disks. */
+/* Counts the nodes that have this version or a newer one on disk. */
 static uint32_t holders(const struct world *world, const struct kafka_broker *b, uint32_t version)
 {
     uint32_t count = !log_version_newer(world, version, b->synced);
@@ -95,7 +95,8 @@ static void leads(struct world *world, uint32_t id)
         quorum_propose(world, id, version);
 }
 
-/* A newer term was heard of, or most are silent. */
+/* Becomes a follower with no known leader, for example after seeing a newer term or losing
+ * contact with the majority. */
 static void steps_down(struct world *world, uint32_t id, uint32_t term)
 {
     struct kafka_broker *b = kafka_broker_of(world, id);
@@ -110,7 +111,7 @@ static void steps_down(struct world *world, uint32_t id, uint32_t term)
         world->now_ns + ELECTION_TIMEOUT_NS + stream_below(&b->draws, ELECTION_TIMEOUT_NS);
 }
 
-/* --- elections -------------------------------------------------------------------------------- */
+/* --- Elections -------------------------------------------------------------------------------- */
 
 static uint32_t reached(const struct world *world, const struct kafka_broker *b)
 {
@@ -128,7 +129,7 @@ static void runs(struct world *world, uint32_t id)
     b->election_ns =
         world->now_ns + ELECTION_TIMEOUT_NS + stream_below(&b->draws, ELECTION_TIMEOUT_NS);
     if (reached(world, b) < kafka_broker_majority(world, id))
-        return; /* it could not win, and would only disturb */
+        return; /* It could not win and would only disrupt the others. */
     b->role = QUORUM_CANDIDATE;
     b->term++;
     b->voted = id;
@@ -166,7 +167,7 @@ static void vote_asked(struct world *world, uint32_t id, uint32_t channel,
     kafka_broker_answer(world, id, channel, c->serial, &answer);
 }
 
-/* --- following -------------------------------------------------------------------------------- */
+/* --- Follower --------------------------------------------------------------------------------- */
 
 static void appended_say(struct world *world, uint32_t id)
 {
@@ -194,7 +195,7 @@ static void append_asked(struct world *world, uint32_t id, uint32_t channel,
         if (what->kafka.count != 0 && log_version_newer(world, what->kafka.count, b->now))
             roles_take(world, id, what->kafka.count);
     }
-    appended_say(world, id); /* again when a newer version is on the disk */
+    appended_say(world, id); /* Another response follows once a newer version is on disk. */
 }
 
 void quorum_asked(struct world *world, uint32_t id, uint32_t channel, const struct message *what)
@@ -246,7 +247,7 @@ void quorum_synced(struct world *world, uint32_t id, const struct payload *paylo
         appended_say(world, id);
 }
 
-/* --- time ------------------------------------------------------------------------------------- */
+/* --- Timers and lifecycle --------------------------------------------------------------------- */
 
 void quorum_tick(struct world *world, uint32_t id)
 {
@@ -277,13 +278,13 @@ void quorum_start(struct world *world, uint32_t id)
     if (component->life == 1)
         b->draws = stream_of(world->seed, component->name, "quorum");
     b->file = file_find(world, id, words);
-    if (b->file == 0) { /* a new disk */
+    if (b->file == 0) { /* The disk is new. */
         b->last = b->synced = b->term = b->voted = 0;
         b->file = file_create(world, id, words);
     }
     b->now = 0;
     steps_down(world, id, b->term);
-    if (kafka_broker_majority(world, id) == 1) /* nobody else could lead */
+    if (kafka_broker_majority(world, id) == 1) /* No other node could lead. */
         b->election_ns = world->now_ns;
 }
 

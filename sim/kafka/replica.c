@@ -1,9 +1,9 @@
 /*
- * A partition's log at one broker: its records, and the files that they lie in.
+ * Stores one partition's log on one broker: its records and their segment files.
  *
- * A record is written to the page cache and reaches the disk when the kernel writes it there; only
- * a clean end syncs (kafka.fsync.1).  What a power cut leaves is what the files say.  Old segments
- * are deleted whole, read or not (kafka.retention.1).
+ * A record is written to the page cache and reaches the disk when the kernel flushes it. Only a
+ * clean shutdown calls fsync (kafka.fsync.1), so a power cut leaves only what the files had on
+ * disk. Old segments are deleted whole, whether or not they were consumed (kafka.retention.1).
  */
 #include "sim/engine/hot.h"
 #include "sim/kafka/broker.h"
@@ -32,7 +32,7 @@ uint64_t replica_bytes(const struct world *world, const struct replica *r)
     return bytes;
 }
 
-/* --- epochs: which leader appended what ------------------------------------------------------- */
+/* --- Leader epochs ---------------------------------------------------------------------------- */
 
 static struct epoch_start *epoch_at(const struct world *world, const struct replica *r, uint32_t i)
 {
@@ -55,14 +55,15 @@ struct epoch_start replica_epoch_end(const struct world *world, const struct rep
                                 .epoch = i == 0 ? 0 : epoch_at(world, r, i - 1)->epoch};
 }
 
-/* The controllers lost their disks and count epochs anew: no record is younger than its leader. */
+/* Caps the stored epochs at the leader's. This is needed if the controllers lost their disks and
+ * restarted the epoch count. */
 void replica_limit_epochs(const struct world *world, const struct replica *r)
 {
     for (uint32_t i = r->epochs.count; i > 0 && epoch_at(world, r, i - 1)->epoch > r->epoch; i--)
         epoch_at(world, r, i - 1)->epoch = r->epoch;
 }
 
-/* --- idempotent producers --------------------------------------------------------------------- */
+/* --- Idempotent producers --------------------------------------------------------------------- */
 
 static struct sequence *sequence_of(struct world *world, struct replica *r, uint32_t producer)
 {
@@ -77,7 +78,7 @@ static struct sequence *sequence_of(struct world *world, struct replica *r, uint
     return s;
 }
 
-/* --- appending -------------------------------------------------------------------------------- */
+/* --- Appending -------------------------------------------------------------------------------- */
 
 COLD static bool segment_new(struct world *world, uint32_t id, uint32_t place)
 {
@@ -142,7 +143,7 @@ bool replica_append(struct world *world, uint32_t id, uint32_t place, uint32_t r
     return true;
 }
 
-/* --- cutting ---------------------------------------------------------------------------------- */
+/* --- Truncation ------------------------------------------------------------------------------- */
 
 static void record_drop(struct world *world, const struct replica *r, uint32_t record,
                         enum ledger_cause cause)
@@ -190,7 +191,7 @@ void replica_cut(struct world *world, uint32_t id, uint32_t place, uint64_t end,
         group_reload(world, id);
 }
 
-/* All before this offset is deleted: whole segments. */
+/* Drops the records before `start`, which is a segment boundary. */
 static void cut_front(struct world *world, struct replica *r, uint64_t start,
                       enum ledger_cause cause)
 {
@@ -233,9 +234,10 @@ void replica_remove(struct world *world, uint32_t id, uint32_t place, enum ledge
         group_reload(world, id);
 }
 
-/* --- power, disks, time ----------------------------------------------------------------------- */
+/* --- Power cuts, lost disks and retention ----------------------------------------------------- */
 
-/* The first record that no disk has: what comes behind it is of no use either. */
+/* Returns the offset of the first record that is not on disk. All later records are unusable
+ * too. */
 static uint64_t durable_end(const struct world *world, const struct replica *r)
 {
     for (uint32_t i = 0; i < r->segments.count; i++) {

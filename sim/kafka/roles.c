@@ -1,4 +1,7 @@
-/* A broker does what the metadata say: it leads some partitions, and follows others. */
+/*
+ * Applies the committed metadata to a broker, making it the leader of some partitions and a
+ * follower of others.
+ */
 #include "sim/kafka/broker.h"
 
 static void role_put(struct world *world, uint32_t id, uint32_t place, enum replica_role role,
@@ -7,7 +10,7 @@ static void role_put(struct world *world, uint32_t id, uint32_t place, enum repl
     struct replica *r = replica_at(world, kafka_broker_of(world, id), place);
     bool same = r->role == role && r->epoch == epoch && r->leader == leader;
     kafka_broker_upset(world, kafka_broker_of(world, id),
-                       place); /* its in-sync set may change, too */
+                       place); /* The ISR may change even if the role does not. */
     if (same)
         return;
     if (r->role == REPLICA_LEADS)
@@ -20,7 +23,7 @@ static void role_put(struct world *world, uint32_t id, uint32_t place, enum repl
         leader_begin(world, id, place);
 }
 
-/* Who came into the in-sync sets of what it leads, and who left them. */
+/* Logs which brokers joined or left the ISRs of the partitions that this broker leads. */
 static void sets_tell(struct world *world, uint32_t id, uint32_t version, const uint32_t *out,
                       const uint32_t *in)
 {
@@ -45,8 +48,8 @@ void roles_take(struct world *world, uint32_t id, uint32_t version)
     uint32_t leads = 0, fresh = 0;
     b->now = version;
     b->node = log_node_of(world, version, id);
-    /* What was said of an earlier life of its process is not for this one: its log may be shorter.
-     */
+    /* Roles assigned to an earlier generation of the process do not apply, because its log may
+     * be shorter now. */
     bool registered =
         b->node != 0 && log_node_at(world, version, b->node)->life == component_at(world, id)->life;
     while (b->replicas.count < v.places) {

@@ -1,11 +1,11 @@
 /*
- * The numbers of an idempotent producer: by them a broker knows what it has, as Kafka's
- * TransactionManager gives them.
+ * Assigns the sequence numbers of an idempotent producer, as Kafka's TransactionManager does. The
+ * broker uses them to detect duplicates.
  *
- * A record gets its number when its batch is first sent, and keeps it in each further try.  When a
- * batch is given up nobody knows whether it was written: no new one gets numbers until all that are
- * under way in its partition have ended.  If the last of them had no OK, the producer takes its
- * next epoch there, and counts from 0.
+ * A record gets its number when its batch is first sent, and keeps it on every retry. When a batch
+ * expires, the producer cannot know whether it was written, so no new batch gets numbers until all
+ * in-flight batches of that partition have ended. If the last of them was not acknowledged, the
+ * producer moves to its next epoch for that partition and restarts at 0.
  */
 #include "sim/kafka/batches.h"
 #include "sim/kafka/shared.h"
@@ -15,7 +15,7 @@ static bool is_busy(const struct world *world, const struct producer *p, const s
     return lane->batches.first != 0 && batch_at(world, p, lane->batches.first)->numbered != 0;
 }
 
-/* What is under way gets other numbers with its next try. */
+/* Restarts the lane's sequence at 0. Batches in flight get new numbers on their next attempt. */
 static void counts_anew(const struct world *world, const struct producer *p, struct lane *lane)
 {
     lane->epoch = p->epoch;
@@ -32,7 +32,7 @@ static void counts_anew(const struct world *world, const struct producer *p, str
 
 static void epoch_next(const struct world *world, struct producer *p, struct lane *lane)
 {
-    p->epoch++; /* other partitions follow when nothing of theirs is under way */
+    p->epoch++; /* Other partitions switch once they have nothing in flight. */
     counts_anew(world, p, lane);
 }
 
@@ -63,7 +63,8 @@ bool sequences_are_free(const struct world *world, struct producer *p, struct la
 bool sequences_put(struct world *world, const struct producer *p, const struct lane *lane,
                    struct batch *batch)
 {
-    if (batch->renumbered != 0) { /* a broker may still read the old ones */
+    /* Copy the records, because a broker may still read the old ones. */
+    if (batch->renumbered != 0) {
         uint32_t first = log_record_new(world, batch->count);
         if (first == 0)
             return false;
@@ -99,8 +100,8 @@ void sequences_acked(struct lane *lane, const struct batch *batch)
     lane->acked = end > lane->acked ? end : lane->acked;
 }
 
-/* One whose only try is still without an answer leaves no doubt behind, as in Kafka: if it was not
- * written, those after it are refused until their time is over, too. */
+/* As in Kafka, a batch whose only attempt is still unanswered is not marked as unresolved. If it
+ * was not written, later batches are rejected until they expire too. */
 void sequences_given_up(struct lane *lane, const struct batch *batch)
 {
     uint32_t end = batch->sequence + batch->count;

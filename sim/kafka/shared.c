@@ -1,4 +1,7 @@
-/* Tables of records, versions and groups that all logs of a world share. */
+/*
+ * Stores the tables of records, metadata versions and consumer groups that all Kafka brokers of a
+ * world share.
+ */
 #include "sim/kafka/shared.h"
 
 struct group_name {
@@ -24,7 +27,7 @@ static struct kafka_broker_root *root_need(struct world *world)
                : vector_push(&world->region, &world->logs, sizeof(struct kafka_broker_root));
 }
 
-/* --- records ---------------------------------------------------------------------------------- */
+/* --- Records ---------------------------------------------------------------------------------- */
 
 struct log_record *log_record(const struct world *world, uint32_t record)
 {
@@ -46,7 +49,7 @@ uint32_t log_producer_new(struct world *world)
     return root == NULL ? 0 : ++root->producers;
 }
 
-/* --- versions --------------------------------------------------------------------------------- */
+/* --- Metadata versions ------------------------------------------------------------------------ */
 
 const struct log_version *log_version(const struct world *world, uint32_t version)
 {
@@ -113,7 +116,7 @@ bool log_version_newer(const struct world *world, uint32_t one, uint32_t other)
     return a->term != b->term ? a->term > b->term : a->index > b->index;
 }
 
-/* --- groups ----------------------------------------------------------------------------------- */
+/* --- Consumer groups -------------------------------------------------------------------------- */
 
 uint32_t log_groups(const struct world *world)
 {

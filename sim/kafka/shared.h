@@ -1,58 +1,61 @@
 /*
- * What is the same wherever it lies: records, versions of the metadata, and the names of groups.
+ * The Kafka data that all brokers share: records, metadata versions and consumer group names.
  *
- * Each stands once in a table of the world and is never changed; logs, messages and brokers name it
- * by its row + 1.  What a log holds is which records, in which order.
+ * Each item is stored once in a table of the world and is never modified. Logs, messages and
+ * brokers refer to it by its index + 1, so a partition's log is only an ordered list of record IDs.
  */
 #ifndef SIM_KAFKA_SHARED_H
 #define SIM_KAFKA_SHARED_H
 
 #include "sim/engine/world.h"
 
-/* A record of the topic, or of __consumer_offsets: then write is 0, producer the group, sequence
- * the place, and key the position.  Of a group's members the place is 0, key where their block
- * stands, and keyed the generation. */
+/* A record of the topic or of __consumer_offsets. In an offset commit, `write` is 0, `producer`
+ * is the group, `sequence` is the partition and `key` is the offset. In a membership record,
+ * `sequence` is 0, `key` refers to the block of members and `keyed` is the generation. */
 struct log_record {
     uint64_t key;
     uint64_t time_ns;
     uint32_t write;
-    uint32_t bytes;    /* in the log, with its part of the batch */
-    uint32_t producer; /* 0: not idempotent */
-    uint32_t sequence; /* of this producer in this partition, from 0 in each epoch */
-    uint32_t keyed;    /* 1: others may have the same key: their order counts */
-    uint32_t count;    /* of members in the block; of a record: ms since its request was due */
-    ref post;          /* a message of a chat, which has no write: sim/net/bus_message.h; 0 none */
-    uint32_t epoch;    /* of its producer; of a position: the leader epoch */
+    uint32_t bytes;    /* size in the log, including its share of the batch header */
+    uint32_t producer; /* 0 if the producer is not idempotent */
+    uint32_t sequence; /* per producer and partition, starting at 0 in each epoch */
+    uint32_t keyed;    /* 1 if other records may have the same key, so their order matters */
+    /* members in the block; for a topic record, ms since its request was scheduled */
+    uint32_t count;
+    ref post;       /* a chat message, which has no `write` (sim/net/bus_message.h), or 0 */
+    uint32_t epoch; /* the producer's epoch; for an offset commit, the leader epoch */
 };
 
-/* The metadata as one controller wrote it, whole: a newer version takes the place of all before. */
+/* A complete version of the metadata, as written by one controller. A newer version replaces all
+ * earlier ones. */
 struct log_version {
-    uint32_t term, index; /* which of two is newer */
+    uint32_t term, index; /* These determine which of two versions is newer. */
     uint32_t nodes, places;
-    ref at; /* struct log_node of each node, then struct log_place */
+    ref at; /* a struct kafka_node per node, then a struct log_place per partition */
     uint32_t unused;
 };
 
 #define KAFKA_BROKER_NODES_MOST 32u
 
 struct log_node {
-    uint32_t component; /* 0: it was removed */
-    uint32_t life;      /* of its process, when it last registered */
-    uint32_t fenced;    /* 1: it serves nobody */
+    uint32_t component; /* 0 if the broker was removed */
+    uint32_t life;      /* its process generation when it last registered */
+    uint32_t fenced;    /* 1 if it is fenced and serves no clients */
     uint32_t unused;
 };
 
-/* Nodes are told by place + 1; sets of them have a bit for each, from bit 0. */
+/* The metadata of one partition. Nodes are numbered from 1, and a set of nodes has bit 0 for
+ * node 1. */
 struct log_place {
-    uint32_t leader; /* 0: none */
-    uint32_t epoch;  /* of the leader */
+    uint32_t leader; /* 0 if there is no leader */
+    uint32_t epoch;  /* the leader epoch */
     uint32_t version;
     uint32_t isr, replicas;
     uint32_t first; /* the preferred leader */
 };
 
 struct log_record *log_record(const struct world *world, uint32_t record);
-/* `count` in a row, zeroed; the first, 0: the region is full. */
+/* Allocates `count` consecutive zeroed records. Returns the first, or 0 if the region is full. */
 uint32_t log_record_new(struct world *world, uint32_t count);
 uint32_t log_producer_new(struct world *world);
 
@@ -61,14 +64,17 @@ struct log_node *log_node_at(const struct world *world, uint32_t version, uint32
 /* The number of a broker's node in that version, or 0 if the broker is not a member. */
 uint32_t log_node_of(const struct world *world, uint32_t version, uint32_t component);
 struct log_place *log_place_at(const struct world *world, uint32_t version, uint32_t place);
-/* A new version with the next index, the content of `like` (0: empty), and room for so many. */
+/* Creates a version with the next index, a copy of the contents of `like` (empty if 0), and room
+ * for the given numbers of nodes and partitions. */
 uint32_t log_version_new(struct world *world, uint32_t like, uint32_t term, uint32_t nodes,
                          uint32_t places);
-void log_version_drop(struct world *world, uint32_t version); /* the newest: nobody has seen it */
-/* Is `one` newer than `other`? */
+/* Only for the newest, before it is published. */
+void log_version_drop(struct world *world, uint32_t version);
+/* Returns whether `one` is newer than `other`. */
 bool log_version_newer(const struct world *world, uint32_t one, uint32_t other);
 
-/* The number of a group of a cluster, which its brokers call by `cluster`. */
+/* Returns the number of the named consumer group in the cluster `cluster`, creating the group if
+ * necessary. */
 uint32_t kafka_broker_group(struct world *world, const char *cluster, const char *name);
 const char *log_group_name(const struct world *world, uint32_t group);
 uint32_t log_groups(const struct world *world);

@@ -1,4 +1,4 @@
-/* Writing to a topic, and reading all of it without a group. */
+/* Writes to a Kafka topic and reads all of its partitions without a consumer group. See topic.h. */
 #include "sim/kafka/topic.h"
 
 #include "sim/kafka/shared.h"
@@ -14,7 +14,7 @@ void topic_begin(struct world *world, uint32_t id, struct topic_link *link, bool
     view_begin(world, id, &link->producer.view);
 }
 
-/* --- what it will read ------------------------------------------------------------------------ */
+/* --- Records that the reader has yet to fetch ------------------------------------------------- */
 
 static struct topic_owed *owed_at(const struct world *world, const struct topic_link *link,
                                   uint32_t i)
@@ -88,7 +88,7 @@ void topic_end(struct world *world, uint32_t id, struct topic_link *link)
     topic_forget(world, link);
 }
 
-/* --- reading ---------------------------------------------------------------------------------- */
+/* --- Reading ---------------------------------------------------------------------------------- */
 
 static bool has_read_all(const struct topic_link *link)
 {
@@ -152,7 +152,8 @@ static void fetched(struct world *world, struct topic_link *link, uint32_t from,
             owed_release(world, link, got->place, 0);
     }
     const struct partition_set *asked = fetcher_asked(world, &link->fetcher, from);
-    bool all = what->payload_bytes == 0 && world->now_ns > LOST_NS; /* it has read all there is */
+    /* The reader is fully caught up. */
+    bool all = what->payload_bytes == 0 && world->now_ns > LOST_NS;
     if (all && asked != NULL && link->owed.count != 0)
         PARTITION_SET_EACH(place, asked)
     owed_release(world, link, place, world->now_ns - LOST_NS);
@@ -178,7 +179,7 @@ bool topic_read(struct world *world, struct topic_link *link, ref *post)
         return false;
     const uint32_t *row = vector_at(&world->region, &link->records, link->first++);
     *post = log_record(world, *row)->post;
-    if (has_read_all(link)) { /* its room is used again */
+    if (has_read_all(link)) { /* Keep the storage for reuse. */
         memset(vector_at(&world->region, &link->records, 0), 0,
                (size_t)link->records.count * link->records.item_bytes);
         link->records.count = link->first = 0;
@@ -195,7 +196,7 @@ uint64_t topic_payloads(const struct world *world, const struct topic_link *link
     return count;
 }
 
-/* --- writing ---------------------------------------------------------------------------------- */
+/* --- Writing ---------------------------------------------------------------------------------- */
 
 bool topic_takes(struct world *world, uint32_t id, ref post)
 {
@@ -203,7 +204,7 @@ bool topic_takes(struct world *world, uint32_t id, ref post)
     return producing_takes(world, id, p->room.first, p->body, PRODUCING_REQUEST_BYTES);
 }
 
-/* --- sockets ---------------------------------------------------------------------------------- */
+/* --- Sockets ---------------------------------------------------------------------------------- */
 
 bool topic_socket(struct world *world, uint32_t id, struct topic_link *link, uint32_t socket,
                   enum socket_event what)

@@ -1,9 +1,9 @@
 /*
- * A process that writes to a Kafka topic, and reads all of it from the end on, without a group: the
- * bus of chat servers.
+ * A Kafka client that writes to a topic and reads all of its partitions from the latest offset,
+ * without a consumer group. Chat servers use it as their message bus.
  *
- * Each reader gets every record, in the order of its partition. After a broker outage or a pause it
- * resumes from its offset, but a restarted process begins at the end.
+ * Each reader gets every record, in partition order. After a broker outage or a pause it resumes
+ * from its offset, but a restarted process begins at the end.
  */
 #ifndef SIM_KAFKA_TOPIC_H
 #define SIM_KAFKA_TOPIC_H
@@ -12,7 +12,8 @@
 #include "sim/kafka/producer.h"
 #include "sim/net/deliveries.h"
 
-/* An acknowledged record that a reader has not fetched yet. It holds the record's post. */
+/* An acknowledged record that a reader has not fetched yet. It holds a reference to the record's
+ * chat message. */
 struct topic_owed {
     uint32_t record, place;
     uint64_t end; /* The offset after its batch. */
@@ -21,33 +22,37 @@ struct topic_owed {
 
 struct topic_link {
     struct producer producer; /* The reader shares its view and connections. */
-    struct vector records;    /* uint32_t: fetched, and not heard yet */
-    struct vector owed;       /* struct topic_owed, in their order */
-    uint32_t first;           /* of `records` */
-    uint32_t reads;           /* 1: it reads, too */
+    struct vector records;    /* uint32_t IDs of records that are fetched but not yet consumed */
+    struct vector owed;       /* struct topic_owed, in order */
+    uint32_t first;           /* index of the next unread element of `records` */
+    uint32_t reads;           /* 1 if it also consumes */
     struct fetcher fetcher;
 };
 
 void topic_begin(struct world *world, uint32_t id, struct topic_link *link, bool reads);
-void topic_end(struct world *world, uint32_t id, struct topic_link *link); /* closes */
-void topic_forget(struct world *world, struct topic_link *link);           /* the process is gone */
+/* Closes the connections. */
+void topic_end(struct world *world, uint32_t id, struct topic_link *link);
+/* Called when the process exits. */
+void topic_forget(struct world *world, struct topic_link *link);
 
-/* Does what is due: each 100 ms, and after each news. */
+/* Runs pending work. Call it every 100 ms and after each socket event. */
 void topic_look(struct world *world, uint32_t id, struct topic_link *link, const char *names);
-/* All partitions are read. */
+/* Returns whether the reader has a position in every partition. */
 bool topic_stands(const struct world *world, const struct topic_link *link);
 
-/* False: it is too large, and nobody will take it. */
+/* Returns false if the chat message is too large to send. */
 bool topic_takes(struct world *world, uint32_t id, ref post);
-/* A reader of the topic will get it: until then, or until it cannot, the message is under way. */
+/* Records that a reader has yet to fetch this record. The message counts as in transit until the
+ * reader gets it or no longer can. */
 void topic_owes(struct world *world, struct topic_link *reader, const struct topic_owed *what);
 
-/* What a socket tells; false: it is none of the link's. */
+/* Handles a socket event. Returns false if the socket does not belong to this link. */
 bool topic_socket(struct world *world, uint32_t id, struct topic_link *link, uint32_t socket,
                   enum socket_event what);
-/* The next record that was fetched; false: none waits.  The caller drops its post. */
+/* Returns the next fetched record's chat message, or false if there is none. The caller must
+ * drop the reference. */
 bool topic_read(struct world *world, struct topic_link *link, ref *post);
-/* Posts that it holds. */
+/* Counts the references to chat messages that the link holds. */
 uint64_t topic_payloads(const struct world *world, const struct topic_link *link);
 /* Handles the responses on the socket.  `sender` is that of the link's producer. */
 void topic_receive(const struct sender *sender, struct topic_link *link, uint32_t socket);

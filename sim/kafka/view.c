@@ -1,4 +1,4 @@
-/* A client's knowledge of a Kafka cluster, and its connections. */
+/* Maintains a Kafka client's cached metadata and its connections to the brokers. */
 #include "sim/kafka/view.h"
 
 #include "sim/engine/hot.h"
@@ -53,7 +53,7 @@ uint32_t view_leader(const struct world *world, const struct log_view *view, uin
                      ->component;
 }
 
-/* --- connections ------------------------------------------------------------------------------ */
+/* --- Connections ------------------------------------------------------------------------------ */
 
 static struct view_link *link_at(const struct world *world, const struct log_view *view, uint32_t i)
 {
@@ -103,7 +103,7 @@ static struct view_link *link_need(struct world *world, uint32_t id, struct log_
         return link;
     }
     link->retry_ns = world->now_ns + view_pause(view, ++link->failed);
-    view_doubt(world, view); /* there is no such broker any more */
+    view_doubt(world, view); /* The broker no longer exists. */
     return link;
 }
 
@@ -152,9 +152,9 @@ uint32_t view_silent(struct world *world, uint32_t id, struct log_view *view)
     return 0;
 }
 
-/* --- metadata --------------------------------------------------------------------------------- */
+/* --- Metadata --------------------------------------------------------------------------------- */
 
-/* Who is connected is asked first. */
+/* Prefers a connected broker without outstanding requests, and falls back to the bootstrap list. */
 static uint32_t someone(const struct world *world, const struct log_view *view, const char *names)
 {
     for (uint32_t i = 0; i < view->links.count; i++) {
@@ -188,7 +188,7 @@ void view_look(struct world *world, uint32_t id, struct log_view *view, const ch
         view->pending = 1;
         return;
     }
-    view->turn++; /* nobody is there: the next one */
+    view->turn++; /* That broker is unavailable, so try the next one. */
     view->ask_ns = world->now_ns + view_pause(view, ++view->tries);
 }
 
@@ -212,7 +212,7 @@ COLD static void told(struct world *world, struct log_view *view, const struct m
     view->asked = 0;
     view->told_ns = world->now_ns;
     view->answers++;
-    if (count <= 1) { /* there is no topic yet */
+    if (count <= 1) { /* The topic does not exist yet. */
         view->stale = 0;
         view_doubt(world, view);
         return;
@@ -224,7 +224,7 @@ COLD static void told(struct world *world, struct log_view *view, const struct m
     for (uint32_t i = 0; i < count; i++) {
         const struct kafka_leader said = ((const struct kafka_leader *)payload_of(world, what))[i];
         struct kafka_leader *known = vector_at(&world->region, &view->leaders, i);
-        if (said.epoch >= known->epoch) /* a broker may be behind */
+        if (said.epoch >= known->epoch) /* A broker may have stale metadata. */
             *known = said;
         all = all && known->component != 0;
     }
@@ -235,7 +235,7 @@ COLD static void told(struct world *world, struct log_view *view, const struct m
         view_doubt(world, view);
 }
 
-/* --- what sockets tell ------------------------------------------------------------------------ */
+/* --- Socket events ---------------------------------------------------------------------------- */
 
 enum view_news view_socket(struct world *world, uint32_t id, struct log_view *view, uint32_t socket,
                            enum socket_event what, uint32_t *component)

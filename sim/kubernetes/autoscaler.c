@@ -1,4 +1,6 @@
-/* The kinds `hpa` and `asg`: a process that reads the metrics of a fleet and says how large it is.
+/*
+ * The `hpa` and `asg` components: a process that reads the metrics of a server's instances and sets
+ * their number.
  */
 #include "sim/kubernetes/autoscaler.h"
 
@@ -88,7 +90,8 @@ static void autoscaler_due(struct world *world, uint32_t id)
     timer_set(world, id);
 }
 
-/* What it says of pods is the fleet's, which `deploy` sets, too: the last word holds. */
+/* Pod settings are stored in the fleet, where `deploy` also sets them. The most recent change
+ * wins. */
 static void autoscaler_changed(struct world *world, uint32_t id, unsigned parameter)
 {
     static const uint8_t same[][2] = {{AUTOSCALER_POD_START, FLEET_POD_START},
@@ -109,7 +112,7 @@ static void autoscaler_changed(struct world *world, uint32_t id, unsigned parame
     autoscaler_remember(world, id, (uint32_t)fleet->settings[FLEET_REPLICAS], 0);
 }
 
-/* Its bounds hold at once. */
+/* Applies the minimum and maximum immediately. */
 static void autoscaler_settled(struct world *world, uint32_t id)
 {
     struct fleet *fleet = autoscaler_fleet(world, id);

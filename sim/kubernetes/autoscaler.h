@@ -1,10 +1,10 @@
-/* The kinds `hpa` and `asg`: what their files share. */
+/* Declarations shared by the files of the `hpa` and `asg` components. */
 #ifndef SIM_KUBERNETES_AUTOSCALER_H
 #define SIM_KUBERNETES_AUTOSCALER_H
 
 #include "sim/kubernetes/fleet.h"
 
-/* The order of the rows in autoscaler_parameters.c. */
+/* In the order of the rows in autoscaler_parameters.c. */
 enum autoscaler_parameter {
     AUTOSCALER_TARGET,
     AUTOSCALER_MIN,
@@ -29,21 +29,21 @@ enum autoscaler_parameter {
 };
 enum autoscaler_metric { AUTOSCALER_CPU, AUTOSCALER_REQUESTS, AUTOSCALER_BOTH };
 
-/* What one look came to. */
+/* The replica count recommended by one evaluation. */
 struct wish {
     uint64_t time_ns;
     uint32_t replicas;
-    int32_t change; /* that it made */
+    int32_t change; /* the change in replicas that was applied */
 };
 
 struct autoscaler {
     struct vector wishes;
-    uint64_t read_ns, looked_ns;     /* the last reading of metrics, the last look at them */
-    uint64_t use[AUTOSCALER_BOTH];   /* mean of the copies, at the last look, ... */
-    uint32_t known[AUTOSCALER_BOTH]; /* ... if there was one */
+    uint64_t read_ns, looked_ns;     /* times of the last metrics sample and the last evaluation */
+    uint64_t use[AUTOSCALER_BOTH];   /* mean per instance at the last evaluation */
+    uint32_t known[AUTOSCALER_BOTH]; /* whether `use` was measured */
     event_id timer;
-    uint32_t high; /* looks in a row that wanted more */
-    uint32_t late; /* its timer fired while it was paused */
+    uint32_t high; /* consecutive evaluations that recommended scaling up */
+    uint32_t late; /* Its timer fired while it was paused. */
 };
 
 static inline struct autoscaler *autoscaler_of(const struct world *world, uint32_t id)
@@ -52,11 +52,11 @@ static inline struct autoscaler *autoscaler_of(const struct world *world, uint32
 }
 
 struct fleet *autoscaler_fleet(const struct world *world,
-                               uint32_t id); /* NULL: its target is gone */
+                               uint32_t id); /* Returns NULL if its target no longer exists. */
 
 /* --- autoscaler_desired_replicas.c --- */
 void scaler_read(struct world *world, const struct fleet *fleet);
-/* How many copies there should be from now on. */
+/* Evaluates the metrics and returns the new replica count. */
 uint32_t autoscaler_look(struct world *world, uint32_t id, const struct fleet *fleet);
 void autoscaler_remember(struct world *world, uint32_t id, uint32_t replicas, int32_t change);
 

@@ -1,6 +1,6 @@
 /*
- * How many copies an autoscaler wants: the rules of Kubernetes's replica_calculator.go and
- * horizontal.go, without a `behavior` field or with its defaults in autoscaling/v2.
+ * Computes an autoscaler's desired replica count by the rules of Kubernetes's replica_calculator.go
+ * and horizontal.go, either without a `behavior` field or with its autoscaling/v2 defaults.
  */
 #include "sim/kubernetes/autoscaler.h"
 #include "sim/machine/machine.h"
@@ -40,11 +40,11 @@ void scaler_read(struct world *world, const struct fleet *fleet)
 }
 
 struct groups {
-    uint64_t sum; /* of the measured ones */
+    uint64_t sum; /* over the measured pods */
     uint32_t measured, unready, missing;
 };
 
-/* What a program burns while it starts says nothing of the load. */
+/* CPU used during startup does not reflect the load, so such a sample is ignored. */
 static bool cpu_is_early(const struct world *world, const struct pod *pod)
 {
     if (world->now_ns - pod->made_ns >= CPU_INITIALIZATION_NS)
@@ -79,7 +79,7 @@ static struct groups groups_of(const struct world *world, uint32_t id, const str
     return groups;
 }
 
-/* CPU is reckoned in whole percent, a rate in thousandths. */
+/* CPU is rounded down to whole percent, and a rate to thousandths. */
 static uint64_t mean_of(uint64_t sum, uint32_t count, enum autoscaler_metric metric)
 {
     uint64_t step = metric == AUTOSCALER_CPU ? PERCENT_ONE : RATE_ONE / 1000;
@@ -99,8 +99,9 @@ static uint32_t wish_by(struct world *world, uint32_t id, const struct fleet *fl
     uint64_t use = autoscaler_of(world, id)->use[metric] = mean_of(groups.sum, count, metric);
     bool up = use > target;
     if (!up && groups.unready != 0 && parameter_get(world, id, AUTOSCALER_ASG))
-        return now; /* a group does not shrink while a machine warms up */
-    /* Those without a measure count against the change: as idle on the way up, else as full. */
+        return now; /* An auto scaling group does not shrink while an instance warms up. */
+    /* Pods without a sample dampen the change: they count as idle when scaling up, and as fully
+     * loaded when scaling down. */
     if (!up)
         groups.sum += groups.missing * (metric == AUTOSCALER_CPU && target < ALL ? ALL : target);
     count += groups.missing + (up ? groups.unready : 0);
@@ -145,7 +146,8 @@ static bool has_behavior(const struct world *world, uint32_t id)
            parameter_is_written(world, id, AUTOSCALER_DOWN_WINDOW);
 }
 
-/* Up to the lowest wish of one window, down to the highest of the other; and not too fast. */
+/* Applies the stabilization windows and the scale-up rate limit. It scales up to at most the
+ * lowest recommendation in the up window, and down to at least the highest in the down window. */
 static uint32_t steadied(const struct world *world, uint32_t id, uint32_t now, uint32_t wish)
 {
     uint32_t lowest = wish, highest = wish;

@@ -68,7 +68,8 @@
 /* clang-format on */
 
 const struct parameter hpa_parameters[] = {SCALER_ROWS("15s", "2s", "0s", "no", "1", "0s", "300s")};
-/* A group takes a machine out of its balancer, and lets it finish, before it ends it. */
+/* An auto scaling group deregisters an instance from its load balancer and lets it drain before
+ * terminating it. */
 const struct parameter asg_parameters[] = {
     SCALER_ROWS("60s", "60s", "30s", "yes", "3", "300s", "0s")};
 

@@ -1,4 +1,4 @@
-/* Fleets: who belongs to one, its versions, and what it counts. */
+/* Manages a fleet's membership and versions, and counts its pods. */
 #include "sim/kubernetes/fleet.h"
 
 #include <string.h>
@@ -91,7 +91,8 @@ void fleet_take_setting(struct world *world, struct fleet *fleet, unsigned param
 
 struct fleet *fleet_need(struct world *world, uint32_t server)
 {
-    /* Kubernetes's API has 25 % for both; kube-proxy writes its rules once a second. */
+    /* Kubernetes defaults both maxSurge and maxUnavailable to 25%, and kube-proxy updates its
+     * rules once per second. */
     static const uint64_t defaults[FLEET_SETTINGS] = {
         [FLEET_SURGE] = SURGE_PERCENT | 25,  [FLEET_UNAVAILABLE] = SURGE_PERCENT | 25,
         [FLEET_GRACE] = GRACE_OF_SERVER,     [FLEET_ENDPOINT_DELAY] = SECOND_NS,

@@ -1,52 +1,56 @@
 /*
- * A fleet: a server and its copies, as a Deployment of Kubernetes keeps its pods.
+ * A fleet is a server together with its additional instances, managed like the pods of a Kubernetes
+ * Deployment.
  *
- * The first server gives the fleet its name and is never removed by it.  Each copy stands on a
- * machine of its own and goes with it.  A server has a fleet from its first autoscaler or `deploy`.
+ * The first server gives the fleet its name and is never removed by it. Each additional instance
+ * runs on its own machine, which is removed with it. A server gets a fleet when an autoscaler,
+ * `deploy` or `replicas=` first needs one.
  */
 #ifndef SIM_KUBERNETES_FLEET_H
 #define SIM_KUBERNETES_FLEET_H
 
 #include "sim/engine/world.h"
 
-#define FLEET_EVENT     16                  /* of the kind `world` */
-#define REPLICAS_MOST   100                 /* with a surge of 25 % a balancer has room for them */
-#define SURGE_PERCENT   (UINT64_C(1) << 32) /* marks maxSurge and maxUnavailable as shares */
-#define GRACE_OF_SERVER UINT64_MAX          /* its own terminationGracePeriodSeconds holds */
+#define FLEET_EVENT     16                  /* an event of the `world` component */
+#define REPLICAS_MOST   100                 /* With a 25% surge, they still fit in one balancer. */
+#define SURGE_PERCENT   (UINT64_C(1) << 32) /* marks maxSurge and maxUnavailable as percentages */
+#define GRACE_OF_SERVER UINT64_MAX /* Use the server's own terminationGracePeriodSeconds. */
 
 enum pod_state {
     POD_VACANT,
-    POD_PENDING, /* its machine is made, its image is pulled */
+    POD_PENDING, /* Its machine is being created and its image pulled. */
     POD_RUNS,
-    POD_ENDS, /* it counts no more: preStop, SIGTERM, SIGKILL */
-    POD_ENDED /* its machine sends what is left */
+    POD_ENDS, /* It is terminating (preStop, SIGTERM, SIGKILL) and no longer counts. */
+    POD_ENDED /* It has exited, and its machine is sending the remaining data. */
 };
 
 struct pod {
     uint32_t server, machine;
     uint32_t version;
-    uint8_t state;   /* enum pod_state */
-    uint8_t listed;  /* balancers know it */
-    uint8_t returns; /* the first server, about to take a copy's place: it does not count yet */
-    uint8_t termed;  /* it got its SIGTERM */
+    uint8_t state;  /* enum pod_state */
+    uint8_t listed; /* It is registered with the load balancers. */
+    /* The first server, about to replace another instance. It does not count yet. */
+    uint8_t returns;
+    uint8_t termed; /* It has received SIGTERM. */
     uint64_t made_ns;
-    uint64_t ready_ns; /* since when; TIME_NEVER: it is not */
-    uint64_t due_ns;   /* PENDING: it starts; ENDS: SIGTERM; ENDED: it is removed */
+    uint64_t ready_ns; /* when it became ready, or TIME_NEVER */
+    uint64_t due_ns;   /* PENDING: start time; TERMINATING: SIGTERM time; ENDED: removal time */
     uint64_t unlist_ns, kill_ns;
-    /* The autoscaler's last reading of its counters, and what they grew by before it. */
+    /* The autoscaler's last sample of the pod's counters, and the rates over the window before
+     * it. */
     uint64_t read_ns, read_cpu_ns, read_requests;
-    uint64_t window_ns; /* 0: there is no measure */
-    uint64_t cpu, rate; /* thousandths of a percent of its cores; as UNIT_RATE */
-    uint32_t read_life; /* 0: there is no reading */
+    uint64_t window_ns; /* 0 if there is no measurement */
+    uint64_t cpu, rate; /* cpu in thousandths of a percent of its cores; rate as UNIT_RATE */
+    uint32_t read_life; /* process generation at the sample, or 0 if there is none */
     uint16_t was_ready;
-    uint8_t silent; /* its node does not report to the control plane, since silent_ns */
-    uint8_t lost;   /* the node controller has noticed that */
+    uint8_t silent; /* Its node has not reported to the control plane since silent_ns. */
+    uint8_t lost;   /* The node controller has marked the node as unreachable. */
     uint64_t silent_ns;
 };
 
-/* The settings that new copies get. */
+/* The settings that new instances get. */
 struct version {
-    uint32_t number; /* 0: there is none */
+    uint32_t number; /* 0 if there is no such version */
     ref values;
     uint64_t written[PARAMETERS_MOST / 64];
 };
@@ -66,20 +70,20 @@ enum fleet_setting {
 };
 
 struct fleet {
-    struct vector pods; /* struct pod; the first server's is the first */
+    struct vector pods; /* struct pod; index 0 belongs to the first server */
     struct version now, before;
     uint64_t settings[FLEET_SETTINGS];
-    uint64_t machine_ns; /* of pods that are gone */
+    uint64_t machine_ns; /* machine time of terminated pods */
     event_id timer;
-    uint32_t first, place; /* its place in world->fleets */
+    uint32_t first, place; /* `place` is its index in world->fleets. */
     uint32_t versions;
-    uint8_t rolls;    /* a rollout is under way */
+    uint8_t rolls;    /* A rollout is in progress. */
     uint8_t is_group; /* a cloud auto scaling group, whose instances have no kubelet */
-    uint16_t relists; /* balancers have to be told */
+    uint16_t relists; /* The load balancers need an update. */
 };
 
 struct fleet_counts {
-    uint32_t all, ready, available; /* of those that count */
+    uint32_t all, ready, available; /* among the pods for which pod_counts is true */
     uint32_t updated, updated_available;
 };
 
@@ -94,32 +98,36 @@ static inline bool pod_counts(const struct pod *pod)
 
 /* --- fleet.c --- */
 
-/* Of the first server, or of any of its servers; NULL: it has none.  Valid until one is made. */
+/* Find a fleet by its first server, or by any of its servers. They return NULL if there is none.
+ * The pointer is valid until another fleet is created. */
 struct fleet *fleet_led_by(const struct world *world, uint32_t first);
 struct fleet *fleet_with(const struct world *world, uint32_t server);
 const struct pod *pod_of(const struct world *world, uint32_t server); /* NULL without a fleet */
-bool fleet_awaits(const struct world *world, uint32_t server);        /* it is yet to start */
-struct fleet *fleet_need(struct world *world, uint32_t server);       /* NULL: there is no room */
+bool fleet_awaits(const struct world *world, uint32_t server);        /* It has not started yet. */
+/* Finds or creates it. Returns NULL if out of memory. */
+struct fleet *fleet_need(struct world *world, uint32_t server);
 
 void fleet_set_group(struct world *world, struct fleet *fleet, bool is_group);
 
-/* Who stands for a name in a balancer's list: call with *at = 0 until it gives 0. */
+/* Iterates over the registered instances behind a name in a balancer's list. Start with *at = 0.
+ * Returns 0 at the end. */
 uint32_t fleet_next_listed(const struct world *world, uint32_t named, uint32_t *at);
 
 struct fleet_counts fleet_count(const struct world *world, const struct fleet *fleet);
 uint64_t fleet_machine_ns(const struct world *world, const struct fleet *fleet);
 
-/* A value of the first server's file becomes that of the versions, too. */
+/* Copies a configured value of the first server into both versions. */
 void fleet_take_setting(struct world *world, struct fleet *fleet, unsigned parameter);
-/* The version `now` becomes `before`, and a copy of it the new one. */
+/* Saves the version `now` as `before`, and gives `now` a new version number. */
 bool fleet_new_version(struct world *world, struct fleet *fleet);
-/* Puts a server's or a machine's values in a block of them; strings are copied. */
+/* Copies a block of server or machine parameter values, including the strings. */
 void fleet_copy_values(struct world *world, const struct kind *kind, ref to, ref from);
 
 bool fleet_read_updated(struct world *world, uint32_t id, struct value *value);
 bool fleet_read_old(struct world *world, uint32_t id, struct value *value);
 bool fleet_read_unavailable(struct world *world, uint32_t id, struct value *value);
-/* One of these three, of a server without a fleet: no exporter has it. */
+/* Returns whether the metric is one of these three and the server has no fleet, in which case it
+ * is not exported. */
 bool fleet_hides(const struct world *world, uint32_t id, const struct metric *row);
 
 /* clang-format off */
@@ -139,18 +147,19 @@ bool fleet_hides(const struct world *world, uint32_t id, const struct metric *ro
 
 /* --- pod.c --- */
 
-/* Is the machine without power, or cut off from the control plane? */
+/* Returns whether the machine is powered off or partitioned from the control plane. */
 bool node_is_silent(const struct world *world, uint32_t machine);
 /* When the node controller next acts on the pod; TIME_NEVER if its node reports. */
 uint64_t pod_node_deadline(const struct fleet *fleet, const struct pod *pod);
 bool pod_is_listening(const struct world *world, const struct pod *pod);
 bool pod_is_ready(const struct world *world, const struct pod *pod);
 bool pod_is_available(const struct world *world, const struct fleet *fleet, const struct pod *pod);
-/* Pointers to pods are not valid after it.  False: there is no room. */
+/* Creates a pod, which invalidates pointers to other pods. Returns false if there is no room. */
 bool pod_make(struct world *world, struct fleet *fleet, const struct version *version);
-/* `gently`: balancers forget it at once, and it has the whole grace period to finish. */
+/* Starts terminating a pod. With `gently`, balancers drop it immediately and it has the whole
+ * grace period to finish its requests. */
 void pod_end(struct world *world, struct fleet *fleet, struct pod *pod, bool gently);
-/* Does what is due for it. */
+/* Performs the pod's state transitions that are due. */
 void pod_step(struct world *world, struct fleet *fleet, struct pod *pod);
 
 /* --- rollout.c --- */
@@ -160,7 +169,7 @@ void fleet_scale(struct world *world, struct fleet *fleet, uint32_t replicas);
  * nothing for other components. */
 void fleet_was_added(struct world *world, uint32_t id);
 void fleet_was_set(struct world *world, uint32_t id, const bool *given);
-/* Makes and ends pods until there are as many as wanted, of the version `now`. */
+/* Creates and terminates pods until the desired number runs the version `now`. */
 void fleet_settle(struct world *world, struct fleet *fleet);
 void fleet_due(struct world *world, const struct event *event);
 

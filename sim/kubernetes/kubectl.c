@@ -1,4 +1,4 @@
-/* `tell SCALER kubectl get hpa|pods|deployment`: the tables of kubectl. */
+/* Implements `tell SCALER kubectl get hpa|pods|deployment`, with the tables that kubectl prints. */
 #include <string.h>
 
 #include "sim/kubernetes/autoscaler.h"
@@ -12,14 +12,14 @@ struct row {
 };
 
 struct table {
-    const char *words; /* that name it */
+    const char *words; /* the resource names that select it */
     const char *heads[COLUMNS];
-    /* The row of a pod; false: it has none. */
+    /* Fills in the row for a pod index. Returns false if there is no such row. */
     bool (*fill)(const struct world *world, uint32_t id, const struct fleet *fleet, uint32_t pod,
                  struct text *cells);
 };
 
-/* As duration.HumanDuration does. */
+/* Formats an age like Kubernetes's duration.HumanDuration. */
 static void age_add(struct text *text, uint64_t age_ns)
 {
     static const struct {
@@ -116,7 +116,7 @@ static bool pod_fill(const struct world *world, uint32_t id, const struct fleet 
     return true;
 }
 
-/* Row 0 is the head. */
+/* Row 0 is the header. */
 static bool row_of(const struct world *world, uint32_t id, const struct table *table, uint32_t i,
                    struct row *row)
 {

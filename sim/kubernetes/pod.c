@@ -1,9 +1,9 @@
 /*
- * The life of one server of a fleet.
+ * The lifecycle of one pod in a fleet.
  *
- * When it is told to end, two things begin at once, as in Kubernetes: the news travels to the
- * balancers (endpoint_delay), and preStop runs, after which it gets SIGTERM.  Neither waits for the
- * other.  SIGKILL comes when the grace period is over, of which preStop is a part.
+ * As in Kubernetes, terminating a pod starts two things at once. Its removal propagates to the load
+ * balancers (endpoint_delay), and preStop runs, followed by SIGTERM. Neither waits for the other.
+ * SIGKILL follows at the end of the grace period, which includes preStop.
  */
 #include <string.h>
 
@@ -14,9 +14,10 @@
 #include "sim/net/tcp/tcp_tell.h"
 #include "sim/net/way.h"
 
-#define LINGER_NS      (2 * SECOND_NS) /* its last answers leave its machine */
+#define LINGER_NS      (2 * SECOND_NS) /* time for its last responses to leave the machine */
 #define GRACE_LEAST_NS (2 * SECOND_NS) /* the kubelet's minimumGracePeriodInSeconds */
-#define STEM_BYTES     20              /* of the first one's name: -123-node has to fit in 31 */
+/* kept of the first server's name, so that "-123-node" fits in 31 bytes */
+#define STEM_BYTES 20
 
 bool pod_is_listening(const struct world *world, const struct pod *pod)
 {
@@ -38,7 +39,7 @@ bool pod_is_available(const struct world *world, const struct fleet *fleet, cons
            world->now_ns - pod->ready_ns >= fleet->settings[FLEET_MIN_READY];
 }
 
-/* --- its node --- */
+/* --- Node health ------------------------------------------------------------------------------ */
 
 static bool is_added_node(const struct world *world, uint32_t machine)
 {
@@ -93,7 +94,7 @@ static void node_watch(struct world *world, struct pod *pod)
     pod->lost = lost;
 }
 
-/* --- it is made --- */
+/* --- Creation --------------------------------------------------------------------------------- */
 
 static void name_of(char name[NAME_BYTES], const char *stem, uint32_t number, const char *end)
 {
@@ -140,7 +141,8 @@ static bool copy_make(struct world *world, const struct fleet *fleet, const stru
             part_make(world, KIND_SERVER, name, pod->machine, version->values, version->written);
     if (pod->server == 0)
         return false;
-    /* A first life is there at once; this one has to take the time of startup=. */
+    /* A process's first generation starts instantly, so skip it to make this pod take the
+     * startup= time. */
     struct component *copy = component_at(world, pod->server);
     copy->life = 1;
     copy->began_ns = copy->stopped_ns = world->now_ns;
@@ -160,7 +162,7 @@ bool pod_make(struct world *world, struct fleet *fleet, const struct version *ve
     if (place == 0) {
         made.server = fleet->first;
         restart_by_hand(world, made.server);
-        component_signal(world, made.server, SIGNAL_KILL); /* somebody may have started it */
+        component_signal(world, made.server, SIGNAL_KILL); /* It may have been started manually. */
         settings_give(world, made.server, version->values, version->written);
     } else if (!copy_make(world, fleet, version, &made)) {
         return false;
@@ -174,7 +176,7 @@ bool pod_make(struct world *world, struct fleet *fleet, const struct version *ve
     return true;
 }
 
-/* --- it ends --- */
+/* --- Termination ------------------------------------------------------------------------------ */
 
 void pod_end(struct world *world, struct fleet *fleet, struct pod *pod, bool gently)
 {
@@ -209,7 +211,7 @@ static void part_remove(struct world *world, uint32_t id)
     component_remove(world, id);
 }
 
-/* The machine stays when somebody has put another part on it. */
+/* The machine is kept if another component has been placed on it. */
 static void copy_remove(struct world *world, const struct pod *pod)
 {
     if (component_at(world, pod->server)->kind != KIND_NONE) {
@@ -261,7 +263,7 @@ static void running_step(struct world *world, struct fleet *fleet, struct pod *p
     if (ready && !pod->listed && !pod->returns)
         trace(world, pod->server, TRACE_POD_READY, 0, 0);
     pod->was_ready |= ready;
-    /* A process that ends is reported by its machine; a machine without power reports nothing. */
+    /* A node reports that its process has exited, but a node without power reports nothing. */
     if (ready || pod->lost || (!server->up && !pod->silent))
         list(fleet, pod, ready && !pod->returns);
 }

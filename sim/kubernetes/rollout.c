@@ -1,12 +1,12 @@
 /*
- * How many servers of which version a fleet makes and ends: the rules of Kubernetes's Deployment
- * controller (rolling.go).  Those that were told to end count no more.
+ * Decides which pods of which version a fleet creates and terminates, by the rules of Kubernetes's
+ * Deployment controller (rolling.go). Terminating pods do not count.
  */
 #include <string.h>
 
 #include "sim/kubernetes/fleet.h"
 
-#define LOOK_NS      (100 * MS_NS) /* while something is about to change */
+#define LOOK_NS      (100 * MS_NS) /* polling interval while a change is expected */
 #define LOOK_CALM_NS SECOND_NS
 
 static uint32_t share_of(const struct fleet *fleet, enum fleet_setting which)
@@ -17,8 +17,8 @@ static uint32_t share_of(const struct fleet *fleet, enum fleet_setting which)
     return (uint32_t)value;
 }
 
-/* Who is not available goes first, then the youngest.  The first server is the first of the old
- * ones, so that a new one can have its place, and the last of the others. */
+/* Chooses the next pod to terminate: unavailable pods first, then the newest. Among old pods the
+ * first server goes first, so that a new pod can take its slot. Among updated pods it goes last. */
 static struct pod *next_to_end(const struct world *world, const struct fleet *fleet, bool updated)
 {
     struct pod *best = NULL;
@@ -37,7 +37,7 @@ static struct pod *next_to_end(const struct world *world, const struct fleet *fl
     return best;
 }
 
-/* One pod more or less; false: nothing can be done now. */
+/* Creates or terminates one pod. Returns false if nothing can be done now. */
 static bool roll(struct world *world, struct fleet *fleet)
 {
     const struct fleet_counts is = fleet_count(world, fleet);
@@ -57,8 +57,9 @@ static bool roll(struct world *world, struct fleet *fleet)
     return true;
 }
 
-/* Commands and clients know the fleet by its first server.  When all is done and that one does not
- * run, it starts as the newest version and takes the place of a copy, at no cost to a request. */
+/* Commands and clients refer to the fleet by its first server. If the fleet is stable and that
+ * server is not running, it starts on the newest version and replaces another instance without
+ * failing any request. */
 static void first_returns(struct world *world, struct fleet *fleet)
 {
     const struct fleet_counts is = fleet_count(world, fleet);
@@ -124,7 +125,7 @@ void fleet_settle(struct world *world, struct fleet *fleet)
         if (removed && pod_counts(pod))
             pod_end(world, fleet, pod, false);
     }
-    balancers_tell(world, fleet); /* before a name is given again */
+    balancers_tell(world, fleet); /* before a name is reused */
     while (!removed && !world->region.full && roll(world, fleet))
         ;
     if (!removed && !world->region.full)
@@ -138,7 +139,7 @@ void fleet_settle(struct world *world, struct fleet *fleet)
     look_again(world, fleet);
 }
 
-/* In the middle of a rollout both versions grow, each by its share. */
+/* During a rollout, both versions grow in proportion to their size. */
 void fleet_scale(struct world *world, struct fleet *fleet, uint32_t replicas)
 {
     const struct fleet_counts is = fleet_count(world, fleet);

@@ -1,4 +1,4 @@
-/* Counters of wrong data, and the first pairs of requests that collided.  See anomalies.h. */
+/* Counts data anomalies and keeps the first pairs of conflicting requests. See anomalies.h. */
 #include "sim/ledger/anomalies.h"
 
 #include <string.h>
@@ -8,7 +8,7 @@
 #define LINES_BYTES (sizeof(uint64_t) * ANOMALY_LINES_MAX * ANOMALY_KINDS)
 
 struct counters {
-    ref lines; /* Of a route: a counter for each line and kind, or 0. */
+    ref lines; /* For a route, a counter for each line and kind; otherwise 0. */
     uint32_t unused;
     uint64_t max_age_ns;
     uint64_t counts[ANOMALY_KINDS];

@@ -1,8 +1,9 @@
 /*
- * Wrong data: counters, the first pairs of requests that collided, and the trace of such a pair.
+ * Tracks data anomalies such as lost updates: their counters, the first pairs of conflicting
+ * requests, and the tracing of such a pair.
  *
- * The layer that detects an anomaly reports it here.  No history is kept for any request.  To show
- * a collision, the lab replays the run with a watch on the two requests
+ * The layer that detects an anomaly reports it here. No history is kept for any request. To show a
+ * conflict, the lab replays the run with a watch on the two requests
  * (lab/session/race_replay/race_replay.h).
  */
 #ifndef SIM_LEDGER_ANOMALIES_H
@@ -11,7 +12,7 @@
 #include "sim/ledger/requests.h"
 
 #define ANOMALY_PAIRS_MAX 16
-#define ANOMALY_LINES_MAX 32u /* Of a route. */
+#define ANOMALY_LINES_MAX 32u /* The maximum number of lines in a route. */
 
 /* The comments name the requests A and B. */
 enum anomaly_kind {
@@ -37,17 +38,17 @@ struct anomaly {
     uint32_t table;   /* The table of the shared row, or 0. */
     uint32_t store;   /* The Redis process that has the shared key or lock, or 0. */
     int64_t key;      /* The key of the row or message. */
-    uint64_t age_ns;  /* Of a stale read: the time since the value was replaced. */
+    uint64_t age_ns;  /* For a stale read, the time since the value was replaced. */
     uint64_t is_gap;  /* In this deadlock, the insert of `key` waited for a gap lock. */
     uint64_t time_ns; /* This is set by anomaly_report. */
     char name[ANOMALY_NAME_BYTES]; /* The Redis key or the lock, such as "prices:7", or "". */
 };
 
 /* Adds `amount` (usually 1) to the counters of the world, the route, its line, the process, the
- * table and the store, and keeps the pair if it is among the first of its kind.  Of stale reads,
- * the ones with the greatest age are kept, one for each pair. */
+ * table and the store, and keeps the pair if it is among the first of its kind. For stale reads,
+ * it keeps the oldest ones, one for each pair. */
 void anomaly_report(struct world *world, const struct anomaly *anomaly, uint64_t amount);
-/* Takes back one report, whose write was lost. */
+/* Withdraws one report because its write was lost. */
 void anomaly_retract(struct world *world, const struct anomaly *anomaly);
 
 /* `component` is a route, process, table or store, or 0 for the whole world.  For a client,
@@ -73,7 +74,7 @@ enum request_event_kind {
     REQUEST_STEP_DONE,    /* `value` is the result.  A step that takes no time reports it too. */
     REQUEST_STEP_FAILED,  /* `name` is the error.  A step after `catch` then starts on that line. */
     REQUEST_RUN_ENDED,    /* `name` is the outcome, or NULL if the process died. */
-    /* Whoever makes a step wait reports these, with the holder in `other` if it is known. */
+    /* The layer that makes a step wait reports these, with the holder in `other` if it is known. */
     REQUEST_WAITS_FOR_LOCK,
     REQUEST_WAITS_FOR_ROW,
     REQUEST_WAITS_FOR_CONNECTION,

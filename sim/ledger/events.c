@@ -1,4 +1,4 @@
-/* The index of events by table and key, and by write. */
+/* Indexes published events by table and key, and by write. */
 #include "sim/ledger/events.h"
 
 #include "sim/ledger/anomalies.h"

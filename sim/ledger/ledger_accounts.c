@@ -1,6 +1,6 @@
 /*
- * The ledger's running totals: a client's writes by who took them, and what each member has of
- * them.
+ * Maintains the ledger's running totals. An account holds a client's writes that one member (a data
+ * store) accepted, with sums of what each member still has of them.
  */
 #include "sim/ledger/anomalies.h"
 #include "sim/ledger/ledger_state.h"
@@ -92,9 +92,9 @@ void account_twice(struct world *world, struct ledger_account *account, uint32_t
         sums->duplicated++;
 }
 
-/* --- for metrics ------------------------------------------------------------------------------ */
+/* --- Queries for metrics ---------------------------------------------------------------------- */
 
-/* Of accounts, each judged by its authority. */
+/* Totals over several accounts, each evaluated at its authoritative member. */
 struct totals {
     struct ledger_losses losses;
     uint64_t unacked_kept, duplicated;
@@ -104,7 +104,7 @@ static void totals_add(const struct world *world, const struct ledger_account *a
                        struct totals *totals)
 {
     if (account->acked == 0 && account->sums == 0)
-        return; /* of writes that nobody took yet */
+        return; /* No member has accepted these writes yet. */
     uint32_t authority = ledger_authority(world, account);
     const struct ledger_sums sums = account_sums(world, account, authority);
     uint64_t lost = account->placed - sums.there;
@@ -165,7 +165,8 @@ struct ledger_kept ledger_kept_by(const struct world *world, uint32_t id)
     kept.losses = totals.losses;
     if (member != 0 && member_at(world, member)->answers != 0 &&
         member_keeper(world, member)->loses_at_crash)
-        kept.losses.unreachable = 0; /* a copy knows what it has, also before clients go there */
+        /* A replica's contents are known even before clients switch to it. */
+        kept.losses.unreachable = 0;
     kept.kin = member == 0 ? 0 : member_at(world, member)->kin;
     return kept;
 }

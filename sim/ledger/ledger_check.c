@@ -1,14 +1,15 @@
 /*
- * The ledger's full sums for tests: each write is asked for, and must add up to the running totals.
+ * A consistency check for tests. It recomputes the ledger's sums from every individual write and
+ * compares them with the running totals.
  *
- * There may be as many totals as clients and stores, so they are summed a block at a time: the time
- * grows with the writes, and nothing is allocated.
+ * The number of totals grows with the clients and stores, so they are recomputed one block at a
+ * time. This takes time in proportion to the writes and allocates nothing.
  */
 #include "sim/ledger/ledger_state.h"
 
 #define BLOCK_ROWS 512u
 
-/* The rows first .. first + BLOCK_ROWS - 1 of each table, as they should be. */
+/* The expected values of rows first .. first + BLOCK_ROWS - 1 of each table. */
 struct block {
     uint32_t first;
     struct ledger_client clients[BLOCK_ROWS];
@@ -33,7 +34,7 @@ static bool in_block(const struct block *block, uint32_t place)
     return place - block->first < BLOCK_ROWS;
 }
 
-/* --- adding up -------------------------------------------------------------------------------- */
+/* --- Recomputing the sums --------------------------------------------------------------------- */
 
 static void add_client(struct block *block, uint32_t place, enum ledger_outcome outcome,
                        uint64_t count)
@@ -60,13 +61,13 @@ static void add_fate(struct ledger_sums *sums, enum ledger_outcome outcome, stru
     }
 }
 
-/* Writes from .. to - 1 whose records say the same: they share all rows. */
+/* The writes from .. to - 1, whose records are identical and so count toward the same rows. */
 struct alike {
     uint64_t from, to;
     uint32_t bits;
 };
 
-/* False: a member has the write, and no sums of the account. */
+/* Returns false if a member has one of the writes but no sums for the account. */
 HOT bool add_account(const struct world *world, struct block *block, struct alike alike,
                      uint32_t number)
 {
@@ -115,7 +116,7 @@ static bool add_all(const struct world *world, struct block *block)
     return true;
 }
 
-/* --- comparing -------------------------------------------------------------------------------- */
+/* --- Comparing -------------------------------------------------------------------------------- */
 
 static bool client_differs(const struct ledger_client *sums, const struct ledger_client *kept,
                            struct text *why)

@@ -1,9 +1,11 @@
 /*
- * Who keeps data: members, their groups, and which of them answers for a client's writes.
+ * Tracks the ledger's members (the components that store data) and their replication groups, and
+ * decides which member is authoritative for a client's writes.
  */
 #include "sim/ledger/ledger_state.h"
 
-#define HOPS_MAX 8u /* of a client's way to the data: servers may call each other in a circle */
+/* bounds the path from a client to its data, because servers may call each other in a cycle */
+#define HOPS_MAX 8u
 
 void ledger_open(struct world *world, uint32_t id)
 {
@@ -52,7 +54,7 @@ void ledger_join_members(struct world *world, uint32_t member, uint32_t other)
     uint32_t kin = two->kin;
     for (uint32_t i = member; member_at(world, i)->kin != kin; i = member_at(world, i)->next)
         member_at(world, i)->kin = kin;
-    uint32_t next = one->next; /* two rings become one */
+    uint32_t next = one->next; /* Merge the two circular lists. */
     one->next = two->next;
     two->next = next;
 }
@@ -80,17 +82,18 @@ void ledger_service(struct world *world, uint32_t id, bool answers, enum ledger_
     member->answers = answers;
 }
 
-/* --- the authority ---------------------------------------------------------------------------- */
+/* --- Finding the authoritative member --------------------------------------------------------- */
 
-/* Looks for the member of a group to which a client would write now. */
+/* A search for the member of a group to which a client would write now. */
 struct search {
-    uint32_t group;  /* 0: any */
-    uint32_t prefer; /* the member that took the writes */
+    uint32_t group;  /* 0 matches any group. */
+    uint32_t prefer; /* the member that accepted the writes */
     uint32_t found;
     uint32_t rank;
 };
 
-/* Where several are reached: one that takes writes, then the one that took them before. */
+/* If several members are reachable, prefers one that accepts writes, and then the one that
+ * accepted these writes. */
 static void search_meet(const struct world *world, struct search *search, uint32_t id,
                         uint32_t number)
 {
@@ -154,8 +157,8 @@ void ledger_left(struct world *world, uint32_t id)
     }
 }
 
-/* A member that is down and has lost its disk, or the end of its log: until it is back or its
- * client goes elsewhere, the copy that runs and has most of the writes answers for them. */
+/* Handles a member that is down and has lost its disk or the tail of its log. Until it returns
+ * or its client switches, the running replica with the most of these writes is authoritative. */
 static uint32_t member_or_heir(const struct world *world, const struct ledger_account *account)
 {
     uint32_t from = account->member, heir = from;
@@ -178,12 +181,13 @@ static uint32_t member_or_heir(const struct world *world, const struct ledger_ac
     return heir;
 }
 
-/* Of the old place and the new one, which once copied it, the one that has more answers. */
+/* If a client was pointed from its old primary to a former replica, whichever has more of the
+ * writes is authoritative. */
 uint32_t ledger_authority(const struct world *world, const struct ledger_account *account)
 {
     uint32_t from = account->member;
     if (from != 0 && member_at(world, from)->next == from)
-        return from; /* it was never copied: the way there need not be looked for */
+        return from; /* It never had a replica, so no search is needed. */
     uint32_t reached = ledger_member_reached(world, account);
     if (reached == 0 || reached == from)
         return member_or_heir(world, account);

@@ -1,9 +1,10 @@
 /*
- * The loss as of now: the running totals, corrected by what the memories and disks still hold.
+ * Computes the data loss as of now, by correcting the running totals with what memory and disks
+ * still hold.
  *
- * Redis and the brokers report a loss only when they start again, so their keepers are asked which
- * writes are missing.  A database reports it at the crash, also for writes that a stopped replica
- * or a backup still holds, so those are taken off again while the database is down.
+ * Redis and the brokers report a loss only when they restart, so they are asked which writes are
+ * missing. A database reports its loss at the crash, including writes that a stopped replica or a
+ * backup still holds, so those are subtracted while the database is down.
  */
 #include "sim/ledger/loss_scan.h"
 
@@ -17,7 +18,7 @@
 #define SELECT_SERVED 2u
 #define MEMO_SLOTS    64u
 
-/* The accounts that a question is about. */
+/* The accounts that a query covers. */
 struct selection {
     const struct ledger_client *client; /* NULL selects the own writes of all clients. */
     unsigned writes;                    /* SELECT_* bits, if there is a client. */
@@ -30,7 +31,7 @@ struct loss_scan {
     const struct world *world;
     const struct selection *selection;
     uint32_t member;
-    uint64_t there; /* The writes with a good fate at the member. */
+    uint64_t there; /* The writes that the member is recorded as having. */
     uint64_t missing, missing_unreachable;
     uint64_t *causes;
     /* Finding an account's authority is a search, which is too slow to repeat for each write. */
@@ -43,7 +44,7 @@ struct loss_scan {
 static const enum ledger_cause crash_causes[] = {LOST_DISK, LOST_POWER, LOST_KILL};
 #define CRASH_CAUSES (sizeof crash_causes / sizeof crash_causes[0])
 
-/* --- selecting accounts ----------------------------------------------------------------------- */
+/* --- Selecting accounts ----------------------------------------------------------------------- */
 
 static bool is_ledger_account_selected(const struct world *world, const struct selection *selection,
                                        const struct ledger_account *account)
@@ -84,7 +85,7 @@ static uint32_t find_node_to_scan_for_lost_writes(const struct world *world,
     return keeper->forwards_writes || member_at(world, member)->answers == 0 ? member : 0;
 }
 
-/* --- what keepers call ------------------------------------------------------------------------ */
+/* --- Functions that data stores call ---------------------------------------------------------- */
 
 static bool loss_scan_includes_ledger_account(struct loss_scan *scan, uint32_t number)
 {
@@ -169,7 +170,7 @@ bool write_counter_start_next_pass(struct write_counter *counter)
     return true;
 }
 
-/* --- asking the members ----------------------------------------------------------------------- */
+/* --- Scanning the members --------------------------------------------------------------------- */
 
 /* Returns how many writes of `acked_lost` the best replica or backup of a crashed database holds.
  * A recovery starts from one of them, so they are not added up. */
@@ -281,7 +282,8 @@ struct ledger_loss ledger_compute_store_loss(const struct world *world, uint32_t
                                     : compute_loss_of_selected_writes(world, &selection, NULL);
 }
 
-/* A write is lost when the last disk that held it is, and otherwise when its store went down. */
+/* A write is lost when the last disk that held it is destroyed, and otherwise when its store
+ * went down. */
 static uint64_t find_time_of_loss_ns(const struct world *world, uint32_t member,
                                      enum ledger_cause cause)
 {

@@ -1,5 +1,6 @@
 /*
- * A scan asks a store which acknowledged writes have survived a fault, before its restart tells.
+ * A loss scan asks a data store which acknowledged writes survived a fault, without waiting for its
+ * restart to reveal that.
  *
  * Reading a metric must not change the world, so a scan allocates nothing and caches nothing.
  */
@@ -15,16 +16,17 @@ static inline bool ledger_cause_is_crash(unsigned cause)
 
 /* Returns whether the write was acknowledged and is one of those that the scan asks about. */
 bool loss_scan_includes_write(struct loss_scan *scan, uint64_t write);
-/* Returns how many of these writes have a good fate at the member that is asked. */
+/* Returns how many of these writes the scanned member is recorded as having (fate_is_good). */
 uint64_t loss_scan_get_stored_write_count(const struct loss_scan *scan);
 /* If this is true, each missing write must be added with its own cause, and only if it is covered.
  * Otherwise, causes are ignored. */
 bool loss_scan_needs_loss_causes(const struct loss_scan *scan);
 
-/* Counts a write with a good fate as missing, if the scan covers it.  Call it once per write. */
+/* Counts a write that the member is recorded as having as missing, if the scan covers it. Call
+ * it once per write. */
 void loss_scan_record_missing_write(struct loss_scan *scan, uint64_t write,
                                     enum ledger_cause cause);
-/* The same for many writes that the scan is known to cover, at a member that does not answer. */
+/* The same for many writes that the scan is known to cover, at a member that is down. */
 void loss_scan_add_missing_write_count(struct loss_scan *scan, uint64_t count,
                                        enum ledger_cause cause);
 

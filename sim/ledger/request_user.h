@@ -1,4 +1,4 @@
-/* Lets a caller that stages requests by hand decide whose they are. */
+/* Lets a caller that creates requests manually choose their user. */
 #ifndef SIM_LEDGER_REQUEST_USER_H
 #define SIM_LEDGER_REQUEST_USER_H
 

@@ -12,12 +12,12 @@
 
 /* Identifies one execution of one line.  It has no padding, so it can be stored in the region. */
 struct origin {
-    uint32_t request;   /* The `id`, or 0 if no request is involved. */
-    uint32_t run;       /* From request_run, because a retry is another run of the same request. */
-    uint32_t route;     /* The route's component, or 0 for shorthand. */
-    uint8_t line;       /* The index of the line, from 0. */
-    int8_t site_offset; /* Of the line (sim/route/line_identity.h).  It is 0 until the route is
-                           edited. */
+    uint32_t request; /* The `id`, or 0 if no request is involved. */
+    uint32_t run;     /* From request_run, because a retry is another run of the same request. */
+    uint32_t route;   /* The route's component, or 0 for shorthand. */
+    uint8_t line;     /* The index of the line, from 0. */
+    /* Relative to `line` (sim/route/line_identity.h). It is 0 until the route is edited. */
+    int8_t site_offset;
     uint16_t iteration; /* The iteration of `for`, from 0. */
 };
 

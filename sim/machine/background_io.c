@@ -1,19 +1,19 @@
 /*
- * What else writes to a machine's disk: a bulk write (a backup, a big log) and a process that
- * writes a little and calls fsync time and again (a database, another log).
+ * Models other workloads on a machine's disk: a bulk write (such as a backup or a large log), and a
+ * process that repeatedly writes a little and calls fsync (such as a database).
  *
- * A bulk write goes through the page cache.  At half of the limit the kernel begins to write back,
- * and so much waits for the disk when the bulk write is the faster one; the disk takes of it at
- * once what its queue holds. New blocks are journaled, too: it gives the disk nothing more while a
- * commit writes its inodes. TRUTH redis.slowdisk.answers-neighbour, answers-bulk.
+ * A bulk write goes through the page cache. The kernel starts writeback at half of the dirty limit,
+ * so that much data is pending if the writer is faster than the disk. The disk accepts as much of
+ * it at a time as its queue holds. New blocks are journaled too, so the bulk write submits nothing
+ * while a commit writes its inodes. TRUTH redis.slowdisk.answers-neighbour, answers-bulk.
  *
- * Left out: the files of both; a bulk write writes over the same bytes again.
+ * The files of both workloads are not modeled, so a bulk write overwrites the same bytes.
  */
 #include "sim/machine/inside.h"
 
-#define LEAST_BYTES (256 * 1024ull) /* less is not worth a write */
+#define LEAST_BYTES (256 * 1024ull) /* Smaller amounts are not worth a write. */
 #define QUEUE_BYTES (1024 * 1024ull)
-#define DIRTY_RATIO 20 /* vm.dirty_ratio, percent of the free memory */
+#define DIRTY_RATIO 20 /* vm.dirty_ratio, as a percentage of free memory */
 
 static struct disk_others *others_at(const struct world *world, uint32_t machine)
 {
@@ -28,9 +28,9 @@ bool others_active(const struct world *world, uint32_t machine)
            others->sync_runs != 0;
 }
 
-/* --- a bulk write ----------------------------------------------------------------------------- */
+/* --- The bulk write --------------------------------------------------------------------------- */
 
-/* What it may have in the page cache for the disk. */
+/* Returns the maximum dirty data that the bulk write keeps in the page cache. */
 static uint64_t cached_most(const struct world *world, uint32_t machine)
 {
     const uint64_t set = parameter_get(world, machine, MACHINE_DIRTY_BYTES);
@@ -41,7 +41,8 @@ static uint64_t cached_most(const struct world *world, uint32_t machine)
 
 #define SECOND_US (SECOND_NS / US_NS)
 
-/* What it has written by now and not given to the disk; more waits with it. */
+/* Returns the bytes written but not yet submitted to the disk. Beyond the dirty limit, the
+ * writer itself waits. */
 static uint64_t bulk_waiting(const struct world *world, uint32_t machine)
 {
     const struct disk_others *others = others_at(world, machine);
@@ -107,9 +108,10 @@ void disk_bulk_write(struct world *world, uint32_t machine, uint64_t rate)
     bulk_go_on(world, machine);
 }
 
-/* --- a process that syncs --------------------------------------------------------------------- */
+/* --- The process that calls fsync ------------------------------------------------------------- */
 
-/* It writes all the time, so each commit has its inode, and its next write waits for it. */
+/* The process writes constantly, so its inode is in every commit and its next write waits for
+ * that commit. */
 void others_sync_due(struct world *world, uint32_t machine)
 {
     struct disk_others *others = others_at(world, machine);
@@ -147,7 +149,7 @@ void disk_sync_every(struct world *world, uint32_t machine, uint64_t every_ns)
         others->sync = world_after(world, 0, machine, MACHINE_SYNC_DUE, NULL);
 }
 
-/* --- both ------------------------------------------------------------------------------------- */
+/* --- Both workloads --------------------------------------------------------------------------- */
 
 void others_go_on(struct world *world, uint32_t machine)
 {

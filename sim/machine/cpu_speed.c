@@ -1,12 +1,12 @@
 /*
- * The speed of a machine's cores.  Parts state what their work costs on a core of 100 %; the run
- * queue (cpu.c) and all that it books hold the CPU time of this machine.
+ * Scales CPU work by the speed of a machine's cores. Components state their costs for a core at
+ * 100% speed, while the run queue (cpu.c) and its accounting use this machine's actual CPU time.
  */
 #include "sim/machine/inside.h"
 
-#define CPU_TIME_MOST_NS (UINT64_C(1) << 60) /* 36 years: sums of it do not wrap */
+#define CPU_TIME_MOST_NS (UINT64_C(1) << 60) /* 36 years, so that sums do not overflow */
 
-/* What takes `ns` at the speed `from` takes this long at the speed `to`.  Rounded up, so that no
+/* Converts a duration at speed `from` to the duration at speed `to`. It rounds up, so that no
  * work becomes free. */
 static uint64_t at_speed(uint64_t ns, uint64_t from, uint64_t to)
 {

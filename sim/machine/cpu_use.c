@@ -1,11 +1,14 @@
-/* The CPU of one process: what cpu.c has booked for it, and what its running work got since. */
+/*
+ * Computes a process's CPU usage from the time that cpu.c has accounted plus its work in progress.
+ * It also updates the machine's load averages.
+ */
 #include "sim/machine/cpu_use.h"
 
 #include "sim/machine/inside.h"
 
 void load_reach(struct load_average *load, uint64_t tick)
 {
-    static const uint64_t keeps[3] = {1884, 2014, 2037}; /* of 2048 */
+    static const uint64_t keeps[3] = {1884, 2014, 2037}; /* decay factors, out of 2048 */
     for (; load->tick < tick; load->tick++) {
         uint64_t change = 0;
         for (unsigned i = 0; i < 3; i++) {
@@ -15,7 +18,7 @@ void load_reach(struct load_average *load, uint64_t tick)
             change |= load->average[i] ^ old;
         }
         if (change == 0)
-            load->tick = tick - 1; /* it stays so */
+            load->tick = tick - 1; /* The averages have converged, so skip ahead. */
     }
 }
 
@@ -27,7 +30,8 @@ struct load_average machine_load(const struct world *world, uint32_t machine)
     return load;
 }
 
-/* Of `ns` that running work got since it runs, what fell into the last whole second. */
+/* Returns the part of `ns`, the CPU time since this work started running, that falls in the last
+ * full second. */
 static uint64_t got_in_last_second(const struct world *world, const struct work *work, uint64_t ns)
 {
     const uint64_t end_ns = world->now_ns / SECOND_NS * SECOND_NS;

@@ -1,14 +1,15 @@
-/* The CPU of one process, as top(1) has it. */
+/* Reports the CPU usage of one process, as top(1) shows it. */
 #ifndef SIM_MACHINE_CPU_USE_H
 #define SIM_MACHINE_CPU_USE_H
 
 #include "sim/engine/world.h"
 
-#define CORE_FULL (95 * PERCENT_ONE) /* of one core */
+#define CORE_FULL (95 * PERCENT_ONE) /* the usage at which one core counts as saturated */
 
-/* In the last whole second, with its children: thousandths of a percent of one core. */
+/* Returns the usage in the last full second, including child processes, in thousandths of a
+ * percent of one core. */
 uint64_t process_cpu(const struct world *world, uint32_t id);
-/* It is on a core now, or waits for one. */
+/* Returns whether the process is running on a core or waiting for one. */
 bool process_works(const struct world *world, uint32_t id);
 
 #endif

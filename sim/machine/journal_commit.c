@@ -1,18 +1,19 @@
 /*
- * The journal of a machine's file system: one commit after the other, and who waits for them.
+ * Models the file system's journal: its commits, which run one at a time, and the operations that
+ * wait for them.
  *
- * An fsync writes the file's data, then asks for a commit: the changed inodes go to the journal in
- * one write, the disk's cache is flushed, and a last write says that the commit counts.  The kernel
- * commits, too, five seconds after the first change.  While the inodes are on their way, write(2)
- * to a file among them waits, since it would change its inode (jbd2:
+ * An fsync writes the file's data and then requests a commit. The changed inodes go to the journal
+ * in one write, the disk's cache is flushed, and a final write stores the commit record. The kernel
+ * also commits five seconds after the first change. While the inodes are being written, a write(2)
+ * to one of those files blocks, because it would modify the inode (jbd2:
  * jbd2_journal_commit_transaction, do_get_write_access; TRUTH redis.slowdisk.*).
  *
- * An fsync that has the disk for itself is one operation (disk.c), and its commit lies within it at
- * a time that is known: `planned_ns`.  Stages that nobody waits for end without an event: whoever
- * looks next moves them on (commit_settle).
+ * An fsync that has the disk to itself is a single operation (disk.c), whose commit starts at a
+ * known time, `planned_ns`. Stages that nothing waits for end without an event, and the next caller
+ * advances them (commit_settle).
  *
- * Left out: what a child or a replica's transfer writes never waits here, only the log of a main
- * thread does; files whose inodes share a block.
+ * Only a main thread's log writes block here, not the writes of a child process or a replica
+ * transfer. Files whose inodes share a block are not modeled.
  */
 #include "sim/machine/inside.h"
 
@@ -25,13 +26,13 @@ static struct commits *commits_at(const struct world *world, uint32_t machine)
     return &machine_at(world, machine)->disk.commits;
 }
 
-/* The transaction that is on its way; 0 none. */
+/* Returns the transaction being committed, or 0 if there is none. */
 static uint32_t committing(const struct commits *commits)
 {
     return commits->stage == COMMIT_NONE ? 0 : commits->running - 1;
 }
 
-/* --- how long --------------------------------------------------------------------------------- */
+/* --- Durations -------------------------------------------------------------------------------- */
 
 static uint64_t flush_ns(const struct world *world, uint32_t machine)
 {
@@ -54,7 +55,7 @@ static uint64_t stage_ns(const struct world *world, uint32_t machine, uint32_t s
            scale(time_ns, SHARE_ALL, parameter_get(world, machine, MACHINE_DISK_SPEED));
 }
 
-/* --- stages ----------------------------------------------------------------------------------- */
+/* --- Stages ----------------------------------------------------------------------------------- */
 
 static void stage_begin(struct world *world, uint32_t machine, uint32_t stage, uint64_t at_ns)
 {
@@ -73,7 +74,8 @@ static void commit_begin(struct world *world, uint32_t machine, uint32_t stage, 
     stage_begin(world, machine, stage, at_ns);
 }
 
-/* When the next one begins by itself: that of an fsync that is alone, or the kernel's. */
+/* Returns when the next commit starts by itself, either for an uncontended fsync or on the
+ * kernel's timer. */
 static uint64_t next_begins_ns(const struct commits *commits)
 {
     uint64_t at_ns = commits->planned_ns;
@@ -97,7 +99,7 @@ static COLD void stages_pass(struct world *world, uint32_t machine)
             stage_begin(world, machine, (commits->stage + 1) % COMMIT_STAGES, at_ns);
             continue;
         }
-        /* The kernel's writes the data itself first (data=ordered). */
+        /* The kernel's own commit writes the file data first (data=ordered). */
         commit_begin(world, machine,
                      commits->planned_ns == TIME_NEVER ? COMMIT_DATA : COMMIT_INODES, at_ns);
         commits->planned_ns = TIME_NEVER;
@@ -119,7 +121,7 @@ bool commit_holds_inodes(struct world *world, uint32_t machine)
     return commits_at(world, machine)->stage == COMMIT_INODES;
 }
 
-/* --- an fsync that is alone ------------------------------------------------------------------- */
+/* --- An uncontended fsync --------------------------------------------------------------------- */
 
 bool commit_idle(struct world *world, uint32_t machine)
 {
@@ -130,9 +132,9 @@ bool commit_idle(struct world *world, uint32_t machine)
            !others_active(world, machine);
 }
 
-/* No two writes take the same time: the data's is up to a 16th longer or shorter than its third,
- * and the rest of the fsync makes up for it.  Without that a forced write, on a whole second, would
- * meet the inodes each time or never. */
+/* Adds jitter: the data write takes up to 1/16 more or less than its third of the write time,
+ * and the rest of the fsync compensates. Otherwise a forced write on a whole second would
+ * collide with the inode stage either always or never. */
 void commit_plan(struct world *world, uint32_t machine, uint64_t at_ns)
 {
     struct commits *commits = commits_at(world, machine);
@@ -153,9 +155,9 @@ void commit_planned_done(struct world *world, uint32_t machine)
         stage_begin(world, machine, COMMIT_NONE, world->now_ns);
 }
 
-/* --- who waits -------------------------------------------------------------------------------- */
+/* --- Waiting for a commit --------------------------------------------------------------------- */
 
-/* The next time at which something happens that somebody waits for. */
+/* Returns the time of the next stage change that something is waiting for. */
 static uint64_t due_ns(const struct world *world, uint32_t machine)
 {
     const struct commits *commits = commits_at(world, machine);
@@ -201,7 +203,8 @@ void commit_want(struct world *world, uint32_t machine, const struct disk_reques
     commit_arm(world, machine);
 }
 
-/* Its changes are in the commit that has not written its inodes yet, or is none. */
+/* An fsync can join the current commit if that commit has not finished writing its inodes and
+ * the file has no later changes. */
 static bool may_join(const struct world *world, const struct commits *commits,
                      const struct disk_sync *sync)
 {
@@ -233,8 +236,8 @@ static void syncs_join(struct world *world, uint32_t machine)
     }
 }
 
-/* Takes out the first row whose commit is over; false when there is none.  Rows begin with the
- * request. */
+/* Removes the first waiter whose wait is over and copies out its request. Returns false if there
+ * is none. */
 static bool ended_take(struct world *world, uint32_t machine, struct disk_request *request)
 {
     struct commits *commits = commits_at(world, machine);
@@ -273,7 +276,7 @@ void commit_due(struct world *world, uint32_t machine)
     commit_arm(world, machine);
 }
 
-/* --- files ------------------------------------------------------------------------------------ */
+/* --- Files ------------------------------------------------------------------------------------ */
 
 void commit_change(struct world *world, uint32_t id)
 {
@@ -289,7 +292,7 @@ void commit_change(struct world *world, uint32_t id)
         commits->changed_ns = world->now_ns;
 }
 
-/* Is its inode in the commit that is under way? */
+/* Returns whether the file's inode is in the commit in progress. */
 static bool in_commit(const struct commits *commits, const struct file *file)
 {
     return file->transaction == committing(commits) ||
@@ -315,7 +318,7 @@ bool file_write_waits(struct world *world, uint32_t component, uint32_t id, uint
     return true;
 }
 
-/* --- they go ---------------------------------------------------------------------------------- */
+/* --- Startup and cleanup ---------------------------------------------------------------------- */
 
 void commit_forget(struct world *world, uint32_t machine, uint32_t component, uint32_t file)
 {
@@ -348,7 +351,7 @@ void commit_lost(struct world *world, uint32_t machine)
     struct commits *commits = commits_at(world, machine);
 
     world_cancel_timer(world, &commits->event);
-    commits->running += 2; /* what was changed is on the disk, or gone */
+    commits->running += 2; /* Earlier changes are either on disk or lost. */
     commits->changed_ns = commits->planned_ns = TIME_NEVER;
     stage_begin(world, machine, COMMIT_NONE, world->now_ns);
     vector_clear(&world->region, &commits->syncs);

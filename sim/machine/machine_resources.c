@@ -2,8 +2,8 @@
 #include "sim/engine/resource.h"
 #include "sim/machine/machine.h"
 
-/* A log with group commit keeps the disk busy long before its limit: it syncs larger batches as
- * the load grows. */
+/* A write-ahead log with group commit keeps the disk busy long before it is saturated, because
+ * it syncs larger batches as the load grows. */
 static bool hosts_log(const struct world *world, uint32_t machine)
 {
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)

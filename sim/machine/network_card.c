@@ -1,5 +1,5 @@
 /*
- * The network card of a machine.  See network_card.h.
+ * Queues packets on a machine's network card and applies its bandwidth limits. See network_card.h.
  */
 #include "sim/engine/minmax.h"
 #include "sim/machine/inside.h"
@@ -7,12 +7,13 @@
 __extension__ typedef unsigned __int128 wide;
 
 struct line {
-    uint64_t bandwidth; /* bits a second; UINT64_MAX no limit */
-    uint64_t baseline;  /* the same; 0: none, and no credit */
-    /* Credit is counted as the time in which the baseline fills it: nothing is lost by rounding. */
+    uint64_t bandwidth; /* bits per second, or UINT64_MAX for no limit */
+    uint64_t baseline;  /* bits per second, or 0 for no baseline and no credit */
+    /* Credit is stored as the time that the baseline rate needs to earn it, which avoids
+     * rounding errors. */
     uint64_t credit_ns, full_ns; /* as of free_ns */
-    uint64_t free_ns;            /* when it is done with all that it took */
-    uint64_t queue;              /* packets that may wait */
+    uint64_t free_ns;            /* when it finishes all queued packets */
+    uint64_t queue;              /* maximum number of waiting packets */
     uint64_t delayed;
     struct transmit_queue waiting;
     struct meter busy;
@@ -24,15 +25,15 @@ static struct line *line_at(const struct world *world, uint32_t machine,
     return (struct line *)arena_at(&world->region, machine_at(world, machine)->card.lines) + line;
 }
 
-/* So long it takes to move `bits`. */
+/* Returns the time needed to transmit `bits`. */
 static uint64_t move_ns(uint64_t bits, uint64_t bandwidth)
 {
     return bandwidth == UINT64_MAX ? 0 : bits * SECOND_NS / bandwidth;
 }
 
-/* --- packets -------------------------------------------------------------------------------- */
+/* --- Packets ---------------------------------------------------------------------------------- */
 
-/* Unused from free_ns to `until_ns`. */
+/* Accounts for the link being idle from free_ns to `until_ns`. */
 static void rest(struct line *line, uint64_t until_ns)
 {
     if (until_ns <= line->free_ns)
@@ -42,8 +43,8 @@ static void rest(struct line *line, uint64_t until_ns)
     line->free_ns = until_ns;
 }
 
-/* How long a packet takes that comes now: as fast as the card is if there is credit for all of it.
- * *spent_ns: what that costs beyond what fills up meanwhile. */
+/* Returns the transmission time of a packet that arrives now. It goes at full bandwidth if there
+ * is credit for all of it. *spent_ns is the credit used, less the credit earned meanwhile. */
 static uint64_t turn_ns(const struct line *line, uint64_t now_ns, uint64_t bits, uint64_t *spent_ns)
 {
     uint64_t fast_ns = move_ns(bits, line->bandwidth);
@@ -63,7 +64,7 @@ bool network_card_take(struct world *world, uint32_t machine, enum network_card_
 {
     struct line *line = line_at(world, machine, which);
     uint64_t now_ns = world->now_ns, spent_ns;
-    /* One packet is on the line while `queue` of them wait. */
+    /* One packet is being transmitted while up to `queue` others wait. */
     if (transmit_queue_after(world, &line->waiting, now_ns) > line->queue) {
         line->delayed++;
         machine_at(world, machine)->card.traffic[which].dropped++;
@@ -87,7 +88,7 @@ uint64_t network_card_done_ns(const struct world *world, uint32_t machine)
     return line_at(world, machine, NETWORK_CARD_IN)->free_ns;
 }
 
-/* --- what it says --------------------------------------------------------------------------- */
+/* --- Statistics ------------------------------------------------------------------------------- */
 
 uint64_t network_card_wait_ns(const struct world *world, uint32_t machine,
                               enum network_card_line which)
@@ -112,9 +113,9 @@ struct network_card_use network_card_use(const struct world *world, uint32_t mac
     };
 }
 
-/* --- its limits ----------------------------------------------------------------------------- */
+/* --- Configuration ---------------------------------------------------------------------------- */
 
-/* What is left of the credit stays; full credit stays full, as that of a new machine is. */
+/* Remaining credit is preserved. A full bucket, such as that of a new machine, stays full. */
 static void line_set(struct line *line, uint64_t now_ns, const uint64_t *values)
 {
     rest(line, now_ns);
@@ -147,7 +148,7 @@ void network_card_changed(struct world *world, uint32_t machine)
             meter_start(&line_at(world, machine, i)->busy, world->now_ns);
         }
     }
-    /* Once it had a limit it keeps its lines: packets that wait there stay in order. */
+    /* A card keeps its links once it has had a limit, so that queued packets stay in order. */
     for (unsigned i = 0; card->lines != 0 && i < NETWORK_CARD_LINES; i++)
         line_set(line_at(world, machine, i), world->now_ns, values);
 }

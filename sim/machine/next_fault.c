@@ -1,4 +1,4 @@
-/* Which scheduled fault takes a part next: read from the commands that wait in the schedule. */
+/* Finds the next fault that will hit a component by scanning the scheduled commands. */
 #include "sim/machine/next_fault.h"
 
 #include <string.h>
@@ -7,7 +7,7 @@
 #include "sim/machine/machine.h"
 #include "sim/engine/verb.h"
 
-/* power-cut MACHINE | zone=ZONE */
+/* Returns whether the argument, MACHINE or zone=ZONE, selects this machine. */
 static bool is_of_machine(const struct world *world, const char *word, uint32_t machine)
 {
     if (strncmp(word, "zone=", strlen("zone=")) == 0)
@@ -28,7 +28,8 @@ static enum next_fault ends(const struct world *world, uint32_t id,
     return verb_has(verb, VERB_WIPES_DISK) ? NEXT_FAULT_DESTROY : NEXT_FAULT_POWER;
 }
 
-/* cut A B | A -> B | A~B, isolate A: names the machine. */
+/* Returns whether the command is a network partition that names the machine: cut A B, cut A ->
+ * B, cut A~B or isolate A. */
 static bool cuts(const struct command_packed *command, const char *machine)
 {
     const char *verb = command_packed_word(command, 0);

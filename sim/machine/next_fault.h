@@ -1,8 +1,8 @@
 /*
- * Which scheduled fault takes a part next.
+ * Finds the next scheduled fault that will hit a component.
  *
- * "What would be lost now" depends on it: a killed process leaves its page cache, a machine without
- * power does not, and what is on its way to a copy arrives only when the lines hold.
+ * The data at risk depends on it. A killed process leaves its page cache intact but a power cut
+ * does not, and data in transit to a replica arrives only if the network links stay up.
  */
 #ifndef SIM_MACHINE_NEXT_FAULT_H
 #define SIM_MACHINE_NEXT_FAULT_H
@@ -11,10 +11,10 @@
 
 enum next_fault {
     NEXT_FAULT_NOTHING,
-    NEXT_FAULT_KILL,   /* of its process alone */
-    NEXT_FAULT_POWER,  /* its machine's */
-    NEXT_FAULT_CUT,    /* power and lines in the same instant */
-    NEXT_FAULT_DESTROY /* power and disk */
+    NEXT_FAULT_KILL,   /* Only its process is killed. */
+    NEXT_FAULT_POWER,  /* Its machine loses power. */
+    NEXT_FAULT_CUT,    /* Power and network fail at the same instant. */
+    NEXT_FAULT_DESTROY /* Power and disk are lost. */
 };
 
 enum next_fault next_fault_fault(const struct world *world, uint32_t id);

@@ -1,7 +1,7 @@
-/* What a disk did: in all, and in the last whole second. */
+/* Counts a disk's I/O, in total and for the last full second. */
 #include "sim/machine/inside.h"
 
-/* As they stand once `second` has begun. */
+/* Advances the per-second snapshots to the start of `second`. */
 static void tallies_turn(struct disk_tallies *tallies, uint64_t second)
 {
     if (second == tallies->second)

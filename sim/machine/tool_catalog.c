@@ -1,4 +1,4 @@
-/* The tools of a machine, for help and completion. */
+/* Lists the shell tools of a machine, for help and completion. */
 #include "sim/machine/inside.h"
 
 bool machine_tool(uint32_t i, struct tool_command *command)

@@ -1,6 +1,4 @@
-/*
- * Departures: when each packet that waits for a wire will have left it.  See transmit_queue.h.
- */
+/* Grows and frees the ring of packet departure times. See transmit_queue.h. */
 #include "sim/machine/transmit_queue.h"
 
 #include "sim/engine/hot.h"

@@ -1,19 +1,19 @@
 /*
- * Departures: when each packet that waits for a wire will have left it.  Who puts a packet in knows
- * the time already, so that the length of the queue costs no event.
+ * A queue of the departure times of packets that wait for a link. The time is known when a packet
+ * is enqueued, so tracking the queue length needs no events.
  */
 #ifndef SIM_MACHINE_TRANSMIT_QUEUE_H
 #define SIM_MACHINE_TRANSMIT_QUEUE_H
 
 #include "sim/engine/world.h"
 
-/* A ring in the arena. */
+/* A ring buffer in the arena. */
 struct transmit_queue {
-    ref times; /* u64[limit], never falling */
+    ref times; /* uint64_t[limit], in nondecreasing order */
     uint32_t first, count, limit;
 };
 
-/* How many have not left at `time_ns`; those before are forgotten. */
+/* Drops the packets that have departed by `time_ns`, and returns how many remain. */
 static inline uint32_t transmit_queue_after(const struct world *world,
                                             struct transmit_queue *departures, uint64_t time_ns)
 {
@@ -24,14 +24,14 @@ static inline uint32_t transmit_queue_after(const struct world *world,
     }
     return departures->count;
 }
-/* Only while count < limit; transmit_queue_push makes room. */
+/* Requires count < limit. transmit_queue_push grows the ring if necessary. */
 static inline void transmit_queue_put(const struct world *world, struct transmit_queue *departures,
                                       uint64_t time_ns)
 {
     uint64_t *times = arena_at(&world->region, departures->times);
     times[(departures->first + departures->count++) & (departures->limit - 1)] = time_ns;
 }
-/* False: the region is full. */
+/* Returns false if the region is full. */
 bool transmit_queue_push(struct world *world, struct transmit_queue *departures, uint64_t time_ns);
 void transmit_queue_give(struct world *world, struct transmit_queue *departures);
 

@@ -1,11 +1,12 @@
-/* A program of many processes whose memory is counted as one sum. */
+/* Memory accounting for a multi-process program whose memory is tracked as a single total. */
 #ifndef SIM_MACHINE_WORKERS_H
 #define SIM_MACHINE_WORKERS_H
 
 #include "sim/engine/world.h"
 
-/* Until it gives all of its memory back, the OOM killer takes one of its workers: the memory is
- * gone, and in place of SIGKILL it gets the event `what`, which is not 0. */
+/* Makes the OOM killer kill one of the component's worker processes instead of the component.
+ * The memory is released, and the component receives the nonzero event `what` instead of
+ * SIGKILL. This applies until the component frees all its memory. */
 void memory_has_workers(struct world *world, uint32_t component, uint8_t what);
 
 #endif

@@ -1,4 +1,7 @@
-/* The kind `alert`: a rule of the monitor, which has neither a process nor a machine. */
+/*
+ * The `alert` component: an alerting rule of the monitor, which has neither a process nor a
+ * machine.
+ */
 #include "sim/monitor/monitor_state.h"
 
 static bool alert_check(struct world *world, uint32_t id, const uint64_t *values,
@@ -13,7 +16,7 @@ static bool alert_check(struct world *world, uint32_t id, const uint64_t *values
     return false;
 }
 
-/* Its silence belongs to the Alertmanager, and outlasts it. */
+/* A silence belongs to Alertmanager, so it outlives the removed rule. */
 static void silence_keep(struct world *world, uint32_t id)
 {
     uint32_t monitor = component_next(world, 0, KIND_MONITOR);

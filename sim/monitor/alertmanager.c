@@ -1,16 +1,15 @@
 /*
- * The Alertmanager: what is told to people, and when.
+ * Models Alertmanager, which groups alerts and decides when to send notifications.
  *
- * A group speaks for the first time when group_wait is over, and then looks at each tick of
- * group_interval whether there is anything new.  Sources: Alertmanager 0.25 (dispatch/dispatch.go,
- * notify/notify.go); TRUTH alarm.am.*.
+ * A group first notifies after group_wait, and then checks for changes once per group_interval.
+ * Sources: Alertmanager 0.25 (dispatch/dispatch.go, notify/notify.go); TRUTH alarm.am.*.
  */
 #include "sim/monitor/monitor_state.h"
 
 #include "sim/client/downtime.h"
 
-#define MAINTENANCE_NS (30 * SECOND_NS) /* Dispatcher.run: empty groups are cleared away */
-#define DELAY_NS       (2 * MS_NS)      /* at most, until a tick is looked at and a message sent */
+#define MAINTENANCE_NS (30 * SECOND_NS) /* Dispatcher.run removes empty groups this often. */
+#define DELAY_NS       (2 * MS_NS)      /* maximum delay in handling a tick or sending a message */
 
 static struct alertmanager *manager_of(const struct world *world, uint32_t id)
 {
@@ -27,7 +26,7 @@ static struct alert_group *group_at(const struct world *world, uint32_t id, uint
     return vector_at(&world->region, &manager_of(world, id)->groups, place);
 }
 
-/* --- groups ----------------------------------------------------------------------------------- */
+/* --- Groups ----------------------------------------------------------------------------------- */
 
 static struct group_key key_of(const struct world *world, uint32_t id, const struct notice *notice)
 {
@@ -62,7 +61,7 @@ bool group_by_check(const char *labels, struct error *error)
     return true;
 }
 
-/* Was the group empty when the Dispatcher looked last? */
+/* Returns whether the group was empty at the Dispatcher's last maintenance run. */
 static bool is_cleared(const struct world *world, uint32_t id, const struct alert_group *group)
 {
     uint64_t began_ns = manager_of(world, id)->began_ns;
@@ -70,7 +69,8 @@ static bool is_cleared(const struct world *world, uint32_t id, const struct aler
                                     (group->empty_ns - began_ns) / MAINTENANCE_NS;
 }
 
-/* The place of the group with this key.  What it has told is remembered while it is away. */
+/* Returns the index of the group with this key, creating it if necessary. A removed group keeps
+ * its notification log. */
 static uint32_t group_need(struct world *world, uint32_t id, const struct group_key *key)
 {
     struct vector *groups = &manager_of(world, id)->groups;
@@ -123,9 +123,10 @@ void manager_take(struct world *world, uint32_t id, uint32_t place)
         group_at_time(world, id, at, world->now_ns);
 }
 
-/* --- what a message says ---------------------------------------------------------------------- */
+/* --- Notification contents -------------------------------------------------------------------- */
 
-/* An alert of a group, as a message would have it now. */
+/* Returns whether the alert belongs to the group and is not silenced, so that a notification
+ * would include it. */
 static bool is_in(const struct world *world, uint32_t group, const struct notice *notice)
 {
     bool removed = component_at(world, notice->alert)->kind != KIND_ALERT;
@@ -158,7 +159,7 @@ static bool told_firing(const struct world *world, const struct alert_group *gro
     return false;
 }
 
-/* DedupStage.needsUpdate. */
+/* Mirrors DedupStage.needsUpdate. */
 static bool has_news(struct world *world, uint32_t id, uint32_t place)
 {
     const struct alert_group *group = group_at(world, id, place);
@@ -175,16 +176,17 @@ static bool has_news(struct world *world, uint32_t id, uint32_t place)
     }
     if (new_firing != 0)
         return true;
-    if (firing == 0) /* of silenced alerts nothing is said, not even that they are over */
+    if (firing == 0) /* Silenced alerts are never reported, even when they resolve. */
         return present != 0 && told_firing(world, group);
     uint64_t looks_ns = world->now_ns + stream_below(&manager_of(world, id)->delays, DELAY_NS);
     return new_over != 0 ||
            group->told_ns + parameter_get(world, id, MONITOR_REPEAT_INTERVAL) < looks_ns;
 }
 
-/* --- telling people --------------------------------------------------------------------------- */
+/* --- Sending notifications -------------------------------------------------------------------- */
 
-/* Is it the first row of its alert in the message?  Then how many of its rows fire. */
+/* Returns whether `first` is its rule's first series in the notification. If so, *firing is the
+ * number of that rule's firing series. */
 static bool counts_alert(const struct world *world, uint32_t id, uint32_t place, uint32_t first,
                          uint32_t *firing)
 {
@@ -213,7 +215,7 @@ static void alert_paged(struct world *world, uint32_t alert)
     state->last_page_ns = world->now_ns;
 }
 
-/* To a pager outside of the simulated network, which always takes it. */
+/* Sends the notification to a pager outside the simulated network, so delivery always succeeds. */
 static void send(struct world *world, uint32_t id, uint32_t place)
 {
     bool pages = group_at(world, id, place)->key.severity == SEVERITY_PAGE, fires = false;
@@ -234,7 +236,7 @@ static void send(struct world *world, uint32_t id, uint32_t place)
     monitor_of(world, id)->pages += pages && fires;
 }
 
-/* SetNotifiesStage: the notification log. */
+/* Updates the notification log, like SetNotifiesStage. */
 static void note(struct world *world, uint32_t id, uint32_t place)
 {
     vector_clear(&world->region, &group_at(world, id, place)->told);
@@ -274,7 +276,7 @@ void manager_group_due(struct world *world, uint32_t id, uint32_t place)
     }
 }
 
-/* --- its process ------------------------------------------------------------------------------ */
+/* --- Process lifecycle ------------------------------------------------------------------------ */
 
 void manager_start(struct world *world, uint32_t id)
 {
@@ -299,7 +301,7 @@ void manager_stop(struct world *world, uint32_t id)
     manager->up = 0;
 }
 
-/* A new Dispatcher puts all alerts that it has into groups of its own. */
+/* After a reload, a new Dispatcher regroups all current alerts. */
 void manager_reload(struct world *world, uint32_t id)
 {
     struct alertmanager *manager = manager_of(world, id);

@@ -1,18 +1,18 @@
 /*
- * Prometheus asks its rules, and tells the Alertmanager what fires.
+ * Evaluates Prometheus's alerting rules and sends the results to Alertmanager.
  *
- * All alerts are one group of rules: they are asked at the same moments.  An alert is told when it
- * begins to fire, each minute while it does, and when it is over.  Sources: Prometheus 2.42
+ * All alerts form one rule group, so they are evaluated at the same times. An alert is sent when it
+ * starts firing, every minute while it fires, and when it resolves. Sources: Prometheus 2.42
  * (rules/alerting.go, rules/manager.go); TRUTH alarm.for.restart.1, monitor-dies.1.
  */
 #include "sim/monitor/monitor_state.h"
 
-#define RESEND_NS          (60 * SECOND_NS)      /* --rules.alert.resend-delay */
-#define VALID_RESENDS      4u                    /* so long the Alertmanager believes it */
+#define RESEND_NS          (60 * SECOND_NS) /* --rules.alert.resend-delay */
+#define VALID_RESENDS      4u /* A sent alert is valid for this many resend intervals. */
 #define RESOLVED_RESENT_NS (15 * 60 * SECOND_NS) /* resolvedRetention */
 #define FOR_GRACE_NS       (10 * 60 * SECOND_NS) /* --rules.alert.for-grace-period */
 #define OUTAGE_NS          (3600 * SECOND_NS)    /* --rules.alert.for-outage-tolerance */
-#define RESTORED_AFTER     2u                    /* evaluations */
+#define RESTORED_AFTER     2u /* evaluations before the `for` state is restored */
 
 static struct notice *notice_at(const struct world *world, uint32_t id, uint32_t i)
 {
@@ -29,9 +29,10 @@ static struct rule_row *row_at(const struct world *world, const struct vector *r
     return vector_at(&world->region, rows, i);
 }
 
-/* --- telling the Alertmanager ----------------------------------------------------------------- */
+/* --- Sending alerts to Alertmanager ----------------------------------------------------------- */
 
-/* The place of what was told of a row, made when there is none; UINT32_MAX: no memory. */
+/* Returns the index of a series' notice, creating it if necessary, or UINT32_MAX if out of
+ * memory. */
 static uint32_t notice_need(struct world *world, uint32_t id, uint32_t alert,
                             const struct promql_row *row)
 {
@@ -79,7 +80,7 @@ static void row_fires(struct world *world, uint32_t id, uint32_t alert, const st
     tell(world, id, place, world->now_ns + valid_ns);
 }
 
-/* What is over is said again each minute for a while, in case that nobody heard it. */
+/* A resolved alert is resent every minute for a while, in case it was not received. */
 static void row_is_over(struct world *world, uint32_t id, uint32_t place)
 {
     struct notice *notice = notice_at(world, id, place);
@@ -109,7 +110,7 @@ static void alert_tell(struct world *world, uint32_t id, uint32_t alert)
     }
 }
 
-/* A rule that was removed is never said to be over: it expires. */
+/* The alerts of a removed rule are never sent as resolved. They expire instead. */
 static void notices_settle(struct world *world, uint32_t id)
 {
     struct vector *all = &monitor_of(world, id)->manager.notices;
@@ -126,9 +127,10 @@ static void notices_settle(struct world *world, uint32_t id)
     }
 }
 
-/* --- a restart -------------------------------------------------------------------------------- */
+/* --- Restoring state after a restart ---------------------------------------------------------- */
 
-/* Prometheus writes down since when each alert is pending, once it has read what stood there. */
+/* Saves when each alert became pending. Prometheus does so only after it has restored the
+ * previous state. */
 static void rows_keep(struct world *world, uint32_t id, uint32_t alert)
 {
     struct alert *state = alert_of(world, alert);
@@ -140,7 +142,8 @@ static void rows_keep(struct world *world, uint32_t id, uint32_t alert)
     rule_clear(world, &state->rule);
 }
 
-/* RestoreForState: the time without Prometheus does not count, and 10 minutes are left at least. */
+/* As in RestoreForState, the time that Prometheus was down does not count, and at least 10
+ * minutes of `for` remain. */
 static uint64_t since_restored(const struct world *world, uint64_t since_ns, uint64_t for_ns,
                                uint64_t down_ns)
 {
@@ -168,7 +171,7 @@ static void rows_restore(struct world *world, uint32_t id, uint32_t alert)
     vector_clear(&world->region, &state->before);
 }
 
-/* --- evaluations ------------------------------------------------------------------------------ */
+/* --- Evaluation ------------------------------------------------------------------------------- */
 
 static void evaluate_next(struct world *world, uint32_t id)
 {
@@ -177,7 +180,7 @@ static void evaluate_next(struct world *world, uint32_t id)
     monitor_of(world, id)->evaluation = monitor_at(world, id, next_ns, MONITOR_EVENT_EVALUATE, 0);
 }
 
-/* What the rules look back at, and what a screen shows. */
+/* Returns how long samples must be kept for the rules and for the graphs. */
 static uint64_t keep_ns(const struct world *world)
 {
     uint64_t keep_ns = SHOWN_NS;

@@ -1,9 +1,10 @@
 /*
- * The exporter beside each part and on each machine: it tells a monitor the metrics.
+ * The exporter that runs beside each component and on each machine, and serves its metrics to the
+ * monitor.
  *
- * It has no part of its own: TCP knows its port (TCP_EXPORTER_PORT), and its sockets end here.  It
- * shares the fate of the process that it stands beside: killed, nobody listens; paused, nobody
- * answers.
+ * It is not a component itself. TCP recognizes its port (TCP_EXPORTER_PORT) and delivers its socket
+ * events here. It shares the fate of its process: nothing listens after a kill, and nothing
+ * responds during a pause.
  */
 #include "sim/balancer/balancer.h"
 #include "sim/engine/process_counters.h"
@@ -19,14 +20,14 @@
 #include "sim/client/client.h"
 #include "sim/worker/worker.h"
 
-#define GET_BYTES 296u /* of Prometheus 2.42 with its Accept and its timeout */
+#define GET_BYTES 296u /* Prometheus 2.42's request, with its Accept and timeout headers */
 
 struct message exporter_get(uint32_t part)
 {
     return (struct message){.bytes = GET_BYTES, .type = EXPORTER_GET, .http = {.number = part}};
 }
 
-/* --- its answer ------------------------------------------------------------------------------- */
+/* --- The response ----------------------------------------------------------------------------- */
 
 static uint32_t export_buckets(struct world *world, uint32_t part, unsigned metric,
                                struct exported *values)
@@ -41,7 +42,8 @@ static uint32_t export_buckets(struct world *world, uint32_t part, unsigned metr
     return BUCKETS;
 }
 
-/* An app without a database has no pool that it could tell of; the same goes for cures. */
+/* An app without a database exports no pool metrics, and likewise no resilience metrics if it
+ * has no such policy. */
 static bool is_of_no_pool(const struct world *world, uint32_t part, const struct metric *row)
 {
     if (row->read == mitigation_read_state || row->read == mitigation_read_open_time ||
@@ -64,7 +66,7 @@ static bool is_of_probes(const struct metric *row)
     return row->read == restart_read_probe_failures || row->read == restart_read_readiness;
 }
 
-/* A part exports no metrics of a feature that it does not use. */
+/* A component exports no metrics for a feature that it does not use. */
 static bool is_unused(const struct world *world, uint32_t part, const struct metric *row)
 {
     const uint16_t kind = component_at(world, part)->kind;
@@ -84,7 +86,7 @@ static bool is_unused(const struct world *world, uint32_t part, const struct met
            fleet_hides(world, part, row);
 }
 
-/* Adds what one metric says now; how many values. */
+/* Appends the current values of one metric and returns their number. */
 static uint32_t export_one(struct world *world, uint32_t part, unsigned metric,
                            struct exported *values)
 {
@@ -107,7 +109,7 @@ static uint32_t export_one(struct world *world, uint32_t part, unsigned metric,
     return 1;
 }
 
-/* Redis lets it in as any client, or not. */
+/* The Redis exporter connects like any other client, so Redis may reject it. */
 static bool is_let_in(struct world *world, uint32_t part)
 {
     return component_at(world, part)->kind != KIND_STORE || !store_is_full(world, part);
@@ -150,7 +152,7 @@ void exporter_socket(struct world *world, uint32_t part, uint32_t socket, enum s
         tcp_close(world, socket, part);
 }
 
-/* --- for people ------------------------------------------------------------------------------- */
+/* --- Descriptions for display ----------------------------------------------------------------- */
 
 static void get_spell(struct spelling *to, const struct message *message, const char *wire)
 {

@@ -1,22 +1,21 @@
-/*
- * What the exporter beside a part would tell a monitor that asked now.
- */
+/* Returns the metrics that a component's exporter would serve if it were scraped now. */
 #ifndef SIM_MONITOR_EXPORTER_H
 #define SIM_MONITOR_EXPORTER_H
 
 #include "sim/engine/buckets.h"
 #include "sim/engine/world.h"
 
-#define SCRAPED_METRICS 256u                        /* of one part at most */
-#define EXPORTED_MOST   (SCRAPED_METRICS + BUCKETS) /* values in one answer */
+#define SCRAPED_METRICS 256u                        /* maximum per component */
+#define EXPORTED_MOST   (SCRAPED_METRICS + BUCKETS) /* maximum values in one response */
 
 struct exported {
-    uint16_t metric, bucket; /* the metric's place in its kind's table; of a histogram, from 1 on */
+    uint16_t metric, bucket; /* index in the kind's metric table; histogram buckets start at 1 */
     uint32_t unused;
-    double value; /* seconds, bytes, counts (sample_value) */
+    double value; /* in seconds, bytes or counts (sample_value) */
 };
 
-/* Fills `values`, which has room for EXPORTED_MOST: how many.  0: the part lets no exporter in. */
+/* Fills `values`, which must have room for EXPORTED_VALUES_MAX, and returns their number.
+ * Returns 0 if the component rejects the exporter's connection. */
 uint32_t exporter_values(struct world *world, uint32_t part, struct exported *values);
 
 #endif

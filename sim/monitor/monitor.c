@@ -1,4 +1,4 @@
-/* The kind `monitor`: the lives of Prometheus and of its Alertmanager. */
+/* Defines the `monitor` kind and the process lifecycles of Prometheus and Alertmanager. */
 #include <string.h>
 
 #include "sim/monitor/monitor_state.h"
@@ -42,11 +42,11 @@ static void monitor_event(struct world *world, uint32_t id, const struct event *
         evaluate_due(world, id);
 }
 
-/* --- signals ---------------------------------------------------------------------------------- */
+/* --- Signals ---------------------------------------------------------------------------------- */
 
 static void starts(struct world *world, uint32_t id)
 {
-    if (monitor_of(world, id)->manager.up != 0) /* it may have been set meanwhile */
+    if (monitor_of(world, id)->manager.up != 0) /* Its settings may have changed meanwhile. */
         monitor_file_reload(world, id, MONITOR_MANAGER);
     else if (monitor_file_start(world, id, MONITOR_MANAGER))
         manager_start(world, id);
@@ -72,7 +72,7 @@ static void monitor_signal(struct world *world, uint32_t id, enum signal signal)
         manager_stop(world, id);
 }
 
-/* TCP hands over what the exporter beside another part hears, too. */
+/* TCP also delivers the socket events of other components' exporters here. */
 static void monitor_socket(struct world *world, uint32_t id, uint32_t socket,
                            enum socket_event what)
 {
@@ -82,7 +82,7 @@ static void monitor_socket(struct world *world, uint32_t id, uint32_t socket,
         exporter_socket(world, id, socket, what);
 }
 
-/* --- its settings ----------------------------------------------------------------------------- */
+/* --- Settings --------------------------------------------------------------------------------- */
 
 static bool monitor_check(struct world *world, uint32_t id, const uint64_t *values,
                           struct error *error)
@@ -101,7 +101,7 @@ static void monitor_changed(struct world *world, uint32_t id, unsigned parameter
     monitor_of(world, id)->changed[manager ? MONITOR_MANAGER : MONITOR_PROMETHEUS] = 1;
 }
 
-/* Each of the two reads its whole file again. */
+/* After a `set`, each affected program reloads its whole configuration file. */
 static void monitor_settled(struct world *world, uint32_t id)
 {
     struct monitor *monitor = monitor_of(world, id);

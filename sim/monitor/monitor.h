@@ -1,8 +1,9 @@
 /*
- * The monitor: Prometheus and its Alertmanager, as one part.
+ * The `monitor` component, which combines Prometheus and Alertmanager.
  *
- * It scrapes all parts and machines over the network, asks its rules, and pages.  An alert is a
- * part without a process.  Sources: Prometheus 2.42, Alertmanager 0.25; TRUTH alarm.*.
+ * It scrapes all components and machines over the network, evaluates the alerting rules, and pages
+ * the on-call engineer. Each alert is a component without a process. Sources: Prometheus 2.42,
+ * Alertmanager 0.25; TRUTH alarm.*.
  */
 #ifndef SIM_MONITOR_MONITOR_H
 #define SIM_MONITOR_MONITOR_H
@@ -11,15 +12,16 @@
 
 enum alert_state { ALERT_INACTIVE, ALERT_PENDING, ALERT_FIRING };
 
-/* What the monitor of this world has scraped; NULL: there is no monitor. */
+/* Returns the samples that the monitor has scraped, or NULL if there is no monitor. */
 const struct samples *monitor_samples(const struct world *world);
 
-/* A metric as it was scraped last ("cache.keys"), and when; false: no value, since the part does
- * not answer, or was never scraped. */
+/* Returns the last scraped value of a metric, such as "cache.keys", and its time. Returns false
+ * if there is none, because the component is not responding or was never scraped. */
 bool monitor_scraped(struct world *world, const char *metric, struct value *value, uint64_t *at_ns);
 
-/* A metric at each scrape between two times, for a graph, oldest first: how many. A gap, where the
- * part did not answer, is a sample with `known` false.  A counter is its rate a second. */
+/* One point of a graph. monitor_graph returns a point for each scrape between two times, oldest
+ * first, and their number. A failed scrape gives a point whose `known` is false. A counter is
+ * converted to its rate per second. */
 struct scraped {
     uint64_t at_ns;
     bool known;
@@ -28,27 +30,28 @@ struct scraped {
 uint32_t monitor_graph(struct world *world, const char *metric, uint64_t from_ns, uint64_t to_ns,
                        struct scraped *points, uint32_t limit);
 
-/* An alert as a person reads it. */
+/* A snapshot of an alert for display. */
 struct alert_view {
-    uint32_t alert; /* component */
+    uint32_t alert; /* component ID */
     enum alert_state state;
-    uint64_t since_ns;      /* pending or firing since; TIME_NEVER: inactive */
-    uint64_t holds_ns;      /* its condition holds since; TIME_NEVER: inactive */
+    uint64_t since_ns;      /* when it entered this state, or TIME_NEVER if inactive */
+    uint64_t holds_ns;      /* when its condition became true, or TIME_NEVER if inactive */
     uint64_t pages;         /* notifications so far */
-    uint64_t first_page_ns; /* TIME_NEVER: none yet */
+    uint64_t first_page_ns; /* TIME_NEVER if it has not paged yet */
     uint64_t last_page_ns;
     bool pages_people;   /* severity=page */
-    bool known;          /* the value that it compares */
-    int64_t thousandths; /* of that value */
+    bool known;          /* Whether the compared value is available. */
+    int64_t thousandths; /* the compared value */
 };
 uint32_t monitor_alerts(struct world *world, struct alert_view *alerts, uint32_t limit);
 
-/* The alert that is nearest to calling somebody; false: there is none. */
+/* Returns the most urgent alert, or false if there are no alerts. */
 bool monitor_foremost(struct world *world, struct alert_view *view);
-/* When a scrape of this part failed, and each one since; TIME_NEVER: the last one did not. */
+/* Returns when the component's current run of failed scrapes began, or TIME_NEVER if the last
+ * scrape succeeded. */
 uint64_t monitor_down_since(const struct world *world, uint32_t part);
 
-/* Nobody is told of the alert for so long. */
+/* Suppresses the alert's notifications for this long. */
 void alert_silence(struct world *world, uint32_t alert, uint64_t for_ns);
 
 extern const struct kind monitor_kind, alert_kind;

@@ -1,4 +1,4 @@
-/* The tables of the kinds `monitor` and `alert`: their parameters and metrics. */
+/* Defines the parameters and metrics of the `monitor` and `alert` components. */
 #include "sim/monitor/monitor_state.h"
 
 #define YEAR_NS (365 * 86400 * SECOND_NS)
@@ -61,7 +61,7 @@ const struct parameter alert_parameters[] = {
 _Static_assert(sizeof alert_parameters / sizeof alert_parameters[0] == ALERT_PARAMETERS,
                "a row for each parameter");
 
-/* --- metrics ---------------------------------------------------------------------------------- */
+/* --- Metrics ---------------------------------------------------------------------------------- */
 
 enum alert_state alert_state_of(const struct world *world, uint32_t alert)
 {

@@ -1,9 +1,9 @@
 /*
- * What a monitor and an alert keep.
+ * The private state of the `monitor` and `alert` components.
  *
- * Prometheus is a process: it scrapes, and asks its rules.  Its Alertmanager is another one on the
- * same machine, which lives as long as the machine has power; it knows of alerts what Prometheus
- * told it.
+ * The monitor's process is Prometheus, which scrapes targets and evaluates rules. Alertmanager is a
+ * second process on the same machine and runs as long as the machine has power. It knows only the
+ * alerts that Prometheus has sent to it.
  */
 #ifndef SIM_MONITOR_MONITOR_STATE_H
 #define SIM_MONITOR_MONITOR_STATE_H
@@ -19,13 +19,13 @@ enum monitor_parameter {
     MONITOR_SCRAPE_INTERVAL,
     MONITOR_SCRAPE_TIMEOUT,
     MONITOR_EVALUATION_INTERVAL,
-    MONITOR_GROUP_WAIT, /* from here on of its Alertmanager */
+    MONITOR_GROUP_WAIT, /* Alertmanager's settings start here. */
     MONITOR_GROUP_INTERVAL,
     MONITOR_REPEAT_INTERVAL,
     MONITOR_GROUP_BY,
     MONITOR_PARAMETERS
 };
-/* Each has a file of its own, and reads it when it starts and after each `set`. */
+/* Each program has its own configuration file, which it reads at startup and after each `set`. */
 enum monitor_program { MONITOR_PROMETHEUS, MONITOR_MANAGER, MONITOR_PROGRAMS };
 enum alert_parameter {
     ALERT_EXPR,
@@ -36,53 +36,54 @@ enum alert_parameter {
 };
 enum severity { SEVERITY_PAGE, SEVERITY_TICKET };
 
-#define SHOWN_NS (3600 * SECOND_NS) /* samples are kept for so long at least: for graphs */
+#define SHOWN_NS (3600 * SECOND_NS) /* minimum sample retention, for graphs */
 
-/* What it scrapes: a part, or a machine. */
+/* A scrape target, which is a component or a machine. */
 struct scraped_part {
-    uint32_t component; /* 0: the place is free */
-    uint32_t target;    /* of the samples */
-    uint32_t socket;    /* stays open for the next scrape; 0: none */
-    uint32_t asks;      /* 1: it waits for an answer */
-    uint32_t used;      /* 1: the socket has brought an answer before */
+    uint32_t component; /* 0 marks a free slot. */
+    uint32_t target;    /* its target number in the samples */
+    uint32_t socket;    /* kept open for the next scrape, or 0 */
+    uint32_t asks;      /* 1 while a scrape is in progress */
+    uint32_t used;      /* 1 if the socket has already carried a response */
     uint32_t unused;
     uint64_t began_ns;
-    uint64_t down_ns; /* when the first scrape in a row failed; 0: the last one did not */
+    uint64_t down_ns; /* start of the current run of failed scrapes, or 0 */
     event_id next, patience;
-    uint64_t had[SCRAPED_METRICS / 64]; /* a bit for each metric of the last answer */
+    uint64_t had[SCRAPED_METRICS / 64]; /* one bit for each metric in the last response */
 };
 
-/* What Prometheus knows of what it told. */
+/* Prometheus's record of the state that it last sent for an alert. */
 enum notice_known { NOTICE_FORGOTTEN, NOTICE_FIRES, NOTICE_OVER };
 
-/* A row of a rule that Prometheus told of: what it fires for, and what the Alertmanager has. */
+/* One alert instance (a series of a rule) that Prometheus has sent, with its state in both
+ * Prometheus and Alertmanager. */
 struct notice {
-    uint32_t alert; /* component */
+    uint32_t alert; /* component ID */
     uint32_t target, bucket;
-    uint32_t group;     /* of the Alertmanager that has it, its place + 1; 0: none */
-    uint64_t starts_ns; /* firing since */
-    uint64_t ends_ns;   /* over from then on, unless Prometheus says again that it fires */
-    uint64_t sent_ns;   /* when Prometheus told of it last */
-    uint64_t silent_ns; /* of an alert that was removed: silenced until then */
+    uint32_t group;     /* index + 1 of its Alertmanager group, or 0 */
+    uint64_t starts_ns; /* when it started firing */
+    uint64_t ends_ns;   /* It counts as resolved from then on, unless Prometheus resends it. */
+    uint64_t sent_ns;   /* when Prometheus last sent it */
+    uint64_t silent_ns; /* end of the silence, if its rule was removed */
     uint32_t known;     /* enum notice_known */
-    uint32_t fires;     /* while an evaluation is under way: it does now */
+    uint32_t fires;     /* set during an evaluation if it is firing */
 };
 
-/* What stands together in one message. */
+/* Alerts with the same key are sent in one notification. */
 struct group_key {
-    uint32_t severity; /* each has a way of its own to people */
+    uint32_t severity; /* Each severity has its own route. */
     uint32_t alert, target, bucket;
 };
 struct alert_group {
     struct group_key key;
-    uint32_t lives; /* 0: it was empty, and is cleared away */
-    uint32_t spoke; /* 1: group_wait is over */
-    uint32_t count; /* alerts that it has */
+    uint32_t lives; /* 0 once it has been removed for being empty */
+    uint32_t spoke; /* 1 once group_wait has passed */
+    uint32_t count; /* alerts in the group */
     uint32_t unused;
     event_id next;      /* its next tick */
-    uint64_t empty_ns;  /* since when it has no alert */
-    uint64_t told_ns;   /* its last message; 0: none */
-    struct vector told; /* struct told: what that message said */
+    uint64_t empty_ns;  /* when it became empty */
+    uint64_t told_ns;   /* time of its last notification, or 0 */
+    struct vector told; /* struct told: the alerts in that notification */
 };
 struct told {
     uint32_t alert, target, bucket;
@@ -99,21 +100,22 @@ struct alertmanager {
 struct monitor {
     uint64_t scrapes, pages;
     struct samples samples;
-    struct vector parts; /* struct scraped_part */
+    struct vector parts; /* struct scrape_target */
     event_id evaluation;
-    uint64_t evaluations; /* since its process began */
-    uint64_t ended_ns;    /* when it asked its rules last, as it finds on its disk */
+    uint64_t evaluations; /* since the process started */
+    uint64_t ended_ns;    /* time of the last evaluation, as stored on disk */
     struct alertmanager manager;
-    uint64_t taken[MONITOR_PARAMETERS]; /* settings of the last files that were not refused */
-    uint32_t changed[MONITOR_PROGRAMS]; /* 1: a command has set some of its settings */
+    uint64_t taken[MONITOR_PARAMETERS]; /* the last settings that were accepted */
+    uint32_t changed[MONITOR_PROGRAMS]; /* 1 if a command has changed that program's settings */
 };
 
 struct alert {
     uint64_t pages, first_page_ns, last_page_ns;
     uint64_t downtime_at_page_ns;
-    uint64_t silent_ns; /* silenced until then */
+    uint64_t silent_ns; /* end of its silence */
     struct rule rule;
-    struct vector before; /* struct rule_row: what a restart of Prometheus finds on its disk */
+    /* struct rule_row: the saved state that Prometheus restores after a restart */
+    struct vector before;
 };
 
 static inline struct monitor *monitor_of(const struct world *world, uint32_t id)
@@ -125,8 +127,8 @@ static inline struct alert *alert_of(const struct world *world, uint32_t id)
     return (struct alert *)component_state(world, id);
 }
 
-/* The numbers of its events; u32[0]: a place, u32[1]: the life of the process, or of the
- * Alertmanager. */
+/* The monitor's event types. u32[0] is an index, and u32[1] is the process generation of
+ * Prometheus or Alertmanager. */
 enum monitor_event {
     MONITOR_EVENT_DISCOVER = 1,
     MONITOR_EVENT_SCRAPE,
@@ -137,39 +139,37 @@ enum monitor_event {
 event_id monitor_at(struct world *world, uint32_t id, uint64_t time_ns, enum monitor_event what,
                     uint32_t place);
 
-/* The next time, not before now, at which an interval's phase comes round.  Prometheus gives each
- * target and each group of rules a phase of its own, by a hash. */
+/* Returns the next time after now that matches the phase within the interval. Like Prometheus,
+ * this hashes each target and rule group to its own phase. */
 uint64_t phase_next(const struct world *world, const char *name, const char *purpose,
                     uint64_t interval_ns);
 
-/* --- settings.c: what the two programs take from their files, and refuse ------------------------
- */
+/* --- settings.c: loading and validating the configuration files ------------------------------- */
 
-/* False: the program does not start with its file, and the log says why. */
+/* Returns false, and logs the reason, if the program cannot start with its file. */
 bool monitor_file_start(struct world *world, uint32_t id, enum monitor_program program);
-/* After a `set`, while it runs.  False: it goes on with what it had, and the log says why. */
+/* Reloads the file after a `set`. If it is invalid, logs the reason, keeps the old settings and
+ * returns false. */
 bool monitor_file_reload(struct world *world, uint32_t id, enum monitor_program program);
 void monitor_file_end(struct world *world, uint32_t id);
 
-/* --- scrape.c: asks the exporters --------------------------------------------------------------
- */
+/* --- scrape.c: scraping the exporters --------------------------------------------------------- */
 
 void scrape_start(struct world *world, uint32_t id);
 void scrape_stop(struct world *world,
-                 uint32_t id); /* its process is gone, and so are its sockets */
+                 uint32_t id); /* Called after the process has exited and its sockets are closed. */
 void scrape_discover(struct world *world, uint32_t id);
 void scrape_due(struct world *world, uint32_t id, uint32_t place);
 void scrape_times_out(struct world *world, uint32_t id, uint32_t place);
 void scrape_thaw(struct world *world, uint32_t id);
-void scrape_anew(struct world *world, uint32_t id); /* scrape_interval was set */
+void scrape_anew(struct world *world, uint32_t id); /* Called after scrape_interval changes. */
 void scrape_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what);
 
-/* --- exporter.c: answers beside a part ----------------------------------------------------------
- */
+/* --- exporter.c: serving a component's metrics ------------------------------------------------ */
 
 enum exporter_message {
     EXPORTER_GET = PROTOCOL_OF(KIND_MONITOR) << PROTOCOL_SHIFT,
-    EXPORTER_METRICS /* the payload: struct exported */
+    EXPORTER_METRICS /* payload: struct exported */
 };
 struct message exporter_get(uint32_t part);
 /* The response to that request.  Its payload is valid until the event is over. */
@@ -177,8 +177,7 @@ struct message exporter_page(struct world *world, uint32_t part);
 void exporter_socket(struct world *world, uint32_t part, uint32_t socket, enum socket_event what);
 extern const struct protocol exporter_protocol;
 
-/* --- evaluate.c: asks the rules, and tells the Alertmanager --------------------------------------
- */
+/* --- evaluate.c: evaluating rules and sending alerts ------------------------------------------ */
 
 void evaluate_start(struct world *world, uint32_t id);
 void evaluate_stop(struct world *world, uint32_t id);
@@ -189,16 +188,14 @@ void evaluate_anew(struct world *world, uint32_t id);
  */
 
 void manager_start(struct world *world, uint32_t id);
-void manager_stop(struct world *world, uint32_t id); /* without power nothing is left */
+void manager_stop(struct world *world, uint32_t id); /* A power cut discards all state. */
 void manager_reload(struct world *world, uint32_t id);
-/* Prometheus tells of the notice at this place. */
+/* Receives the notice with this index from Prometheus. */
 void manager_take(struct world *world, uint32_t id, uint32_t place);
 void manager_group_due(struct world *world, uint32_t id, uint32_t place);
 bool group_by_check(const char *labels, struct error *error);
 
-/* --- monitor_parameters.c
- * ----------------------------------------------------------------------------
- */
+/* --- monitor_parameters.c --------------------------------------------------------------------- */
 
 extern const unsigned monitor_metric_count;
 extern const unsigned alert_metric_count;
@@ -210,7 +207,8 @@ enum alert_state alert_state_of(const struct world *world, uint32_t alert);
 /* --- view.c ------------------------------------------------------------------------------------
  */
 
-/* The value that it compares now, in thousandths; false: there is none. */
+/* Reads the value that the alert compares with its threshold, in thousandths. Returns false if
+ * there is none. */
 bool alert_compares(const struct world *world, uint32_t alert, int64_t *thousandths);
 
 #endif

@@ -1,14 +1,14 @@
 /*
- * Answers to an expression at one instant.
+ * Evaluates a PromQL expression at one instant.
  *
- * Rows are gone through label by label, in the order of the targets; engine.go of Prometheus 2.42
- * has the rules of each operator.
+ * Rows are visited label by label, in target order. The operators follow engine.go of Prometheus
+ * 2.42.
  */
 #include "sim/monitor/promql_ast.h"
 
-/* --- operators -------------------------------------------------------------------------------- */
+/* --- Operators -------------------------------------------------------------------------------- */
 
-/* The side of an operator that goes with a row of these labels. */
+/* Returns the value of the operand that matches a row with these labels. */
 static bool side_value(const struct question *question, uint16_t node, struct labels labels,
                        double *value)
 {
@@ -89,14 +89,14 @@ static bool operator_value(const struct question *question, const struct node *n
         return true;
     }
     bool holds = compares(node->what, left, right);
-    /* What is left is the metric's value, on whichever side it stands. */
+    /* A comparison keeps the vector's value, on whichever side it is. */
     *value = question->expression->node[node->left].type == TYPE_SCALAR ? right : left;
     if (node->boolean)
         *value = holds;
     return holds || node->boolean;
 }
 
-/* --- aggregations and calls ------------------------------------------------------------------- */
+/* --- Aggregations and function calls ---------------------------------------------------------- */
 
 static bool is_infinite(double number)
 {
@@ -162,9 +162,9 @@ static bool quantile_value(const struct question *question, const struct node *n
     return true;
 }
 
-/* --- selectors -------------------------------------------------------------------------------- */
+/* --- Selectors -------------------------------------------------------------------------------- */
 
-/* The series of a row; false: the selector does not mean it. */
+/* Finds the series for a row's labels. Returns false if the selector does not match it. */
 static bool selector_series(const struct question *question, const struct selector *selector,
                             struct labels labels, struct series_name *series)
 {
@@ -215,7 +215,7 @@ static bool call_value(const struct question *question, const struct node *node,
            window_value(question, (enum call)node->what, selector, series, value);
 }
 
-/* --- nodes and rows --------------------------------------------------------------------------- */
+/* --- Nodes and rows --------------------------------------------------------------------------- */
 
 static bool value_of(const struct question *question, const struct node *node, struct labels labels,
                      double *value)
@@ -241,7 +241,7 @@ static bool value_of(const struct question *question, const struct node *node, s
     }
 }
 
-/* Of TYPE_ONE. */
+/* Returns the labels of a TYPE_ONE node. */
 static struct labels labels_of(const struct question *question, const struct node *node)
 {
     return (struct labels){node->named ? question->expression->selector[node->named].target : 0,
@@ -271,7 +271,8 @@ bool node_value(const struct question *question, uint16_t node, struct labels la
            node_one(question, node, value);
 }
 
-/* From the first to the last value that a label can have; 0 is none. */
+/* Computes the first and last value that a label can take. The value 0 means that the label is
+ * absent. */
 static void range_set(unsigned shapes, unsigned label, uint32_t only, uint32_t most,
                       uint32_t *first, uint32_t *last)
 {
@@ -322,7 +323,7 @@ bool node_rows_next(const struct question *question, uint16_t node, struct row_w
     return false;
 }
 
-/* --- what is asked from outside --------------------------------------------------------------- */
+/* --- Public interface ------------------------------------------------------------------------- */
 
 bool promql_check(const struct world *world, const char *words, struct error *error)
 {
@@ -353,7 +354,7 @@ uint32_t promql_ask(const struct world *world, const struct samples *samples, co
     struct row_walk walk = rows_begin(&question, expression.root, 0, (struct labels){0});
     while (node_rows_next(&question, expression.root, &walk, &row)) {
         count++;
-        if (row.value != row.value) /* all builds write the same one, Go's */
+        if (row.value != row.value) /* Use Go's NaN bit pattern, so that all builds agree. */
             memcpy(&row.value, &(uint64_t){0x7ff8000000000001ull}, sizeof row.value);
         if (found)
             found(user, &row);
@@ -361,7 +362,7 @@ uint32_t promql_ask(const struct world *world, const struct samples *samples, co
     return count;
 }
 
-/* The comparison that decides: of `and`, `or` and `unless` the first. */
+/* Returns the main comparison, which is the leftmost operand of any `and`, `or` or `unless`. */
 static uint16_t comparison_of(const struct expression *expression)
 {
     uint16_t node = expression->root;
@@ -393,7 +394,7 @@ bool promql_compared(const struct world *world, const struct samples *samples, c
     bool least = sign == OPERATOR_LESS || sign == OPERATOR_LESS_EQUAL;
     struct row_walk walk = rows_begin(&question, of, 0, (struct labels){0});
     while (node_rows_next(&question, of, &walk, &row)) {
-        if (row.value != row.value) /* NaN: 0 divided by 0 */
+        if (row.value != row.value) /* NaN, as from 0 / 0 */
             continue;
         bool better = !any || (least ? row.value < limit : row.value > limit);
         limit = better ? row.value : limit;

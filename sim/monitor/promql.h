@@ -1,40 +1,41 @@
 /*
- * PromQL over what a monitor scraped, as Prometheus 2.42 answers it.
+ * Evaluates PromQL over a monitor's samples, with the results that Prometheus 2.42 gives.
  *
- * An expression names the lab's metrics: `cache.used_memory`, `*.cpu`, `up{name="cache"}`.  What is
- * outside of the part that is built is an error that says so.
+ * Expressions use the simulator's metric names: `cache.used_memory`, `*.cpu`, `up{name="cache"}`.
+ * Syntax outside the supported subset is rejected with an error that says so.
  *
- * A selector that names one part is one number, which goes with whatever stands at the other side
- * of an operator: `a.x / b.y` means `a.x / on() b.y`, `*.x > a.y` means `*.x > on() group_left()
- * a.y`. The rows of `or` are told apart by their names, as everywhere.
+ * A selector that names one component is a single value, which matches anything on the other side
+ * of an operator: `a.x / b.y` means `a.x / on() b.y`, and `*.x > a.y` means `*.x > on()
+ * group_left() a.y`. `or` distinguishes rows by their names, as usual.
  */
 #ifndef SIM_MONITOR_PROMQL_H
 #define SIM_MONITOR_PROMQL_H
 
 #include "sim/monitor/samples.h"
 
-#define PROMQL_BYTES 1000u /* an expression may be this long */
-#define PROMQL_DEPTH 40u   /* and so deep: parentheses, calls, operators one in another */
+#define PROMQL_BYTES 1000u /* maximum length of an expression */
+#define PROMQL_DEPTH 40u   /* maximum nesting of parentheses, calls and operators */
 
-/* A row of an answer: what it is about, and its value. */
+/* One row of a result, with its labels and value. */
 struct promql_row {
-    uint32_t target; /* of the samples (samples_target_name); 0: no label `name`, as after sum() */
-    uint32_t bucket; /* `le`; 0: none */
+    uint32_t target; /* see samples_target_name; 0 if there is no `name` label, as after sum() */
+    uint32_t bucket; /* the `le` label, or 0 if there is none */
     double value;
 };
 typedef void promql_found(void *user, const struct promql_row *row);
 
-/* Is it an expression that can be an alert's?  False with the error, whose `byte` is the place in
- * the words.  The text is kept by the caller. */
+/* Checks that the text is a valid alert expression. On failure it returns false, and the error's
+ * `byte` is the position in the text. The caller keeps ownership of the text. */
 bool promql_check(const struct world *world, const char *words, struct error *error);
 
-/* Answers at this instant: `found` gets each row (it may be NULL); how many there are.  A scalar is
- * one row without labels.  A part that was removed has no rows. */
+/* Evaluates an instant query and returns the number of rows. `found`, which may be NULL, is
+ * called for each row. A scalar is one row without labels, and a removed component has no rows. */
 uint32_t promql_ask(const struct world *world, const struct samples *samples, const char *words,
                     uint64_t at_ns, promql_found *found, void *user);
 
-/* The number that an alert compares, for people: the left side of its first comparison, and of many
- * rows the one that is next to fire.  False: there is none now. */
+/* Reads the value that an alert compares, for display. This is the left side of its first
+ * comparison, or the right side if the left is a scalar. Of several rows, it picks the one most
+ * likely to fire. Returns false if there is no value now. */
 bool promql_compared(const struct world *world, const struct samples *samples, const char *words,
                      uint64_t at_ns, double *value);
 
@@ -51,26 +52,28 @@ struct promql_rule {
 };
 struct promql_rule promql_classify(const char *words);
 
-/* What metrics are called outside of the lab. */
+/* Maps the simulator's metrics to their names in real exporters. */
 struct promql_names {
     void *user;
-    /* Adds a metric's name; gives the labels that it needs, as `code="5xx"`, or NULL. */
+    /* Appends a metric's name. Returns the labels that it needs, such as `code="5xx"`, or NULL. */
     const char *(*metric)(void *user, struct text *text, const struct kind *kind, unsigned metric);
-    /* The value there of one of the metric's words, by its place among them; NULL: the place. */
+    /* Maps the index of a metric's named value to the exporter's number. If this is NULL, the
+     * index is used. */
     uint64_t (*word)(void *user, const struct kind *kind, unsigned metric, uint64_t place);
 };
 
-/* Adds the expression as Prometheus itself takes it; parts are told by the label `name`.  False:
- * promql_check refuses it. */
+/* Appends the expression in the form that real Prometheus accepts, with components selected by
+ * the `name` label. Returns false if promql_check rejects it. */
 bool promql_write(const struct world *world, const char *words, const struct promql_names *names,
                   struct text *text);
 
-/* 90s, 5m, 1h. */
+/* Appends a duration such as 90s, 5m or 1h. */
 void promql_duration_add(struct text *text, uint64_t ns);
-/* 1h30m, 500ms: in nanoseconds; 0: it is no duration. */
+/* Parses a duration such as 1h30m or 500ms into nanoseconds. Returns 0 if it is invalid. */
 uint64_t promql_duration_read(const char *words, size_t bytes);
 
-/* How far back it looks: its longest window and offset, and 5 minutes. */
+/* Returns how far back the expression reads: its longest window plus offset, and at least 5
+ * minutes. */
 uint64_t promql_reach_ns(const char *words);
 
 #endif

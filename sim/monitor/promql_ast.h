@@ -1,34 +1,34 @@
 /*
- * An expression that was read: nodes, and the selectors at their ends.
+ * The syntax tree of a PromQL expression, with selectors at its leaves.
  *
- * It is read anew for each answer and lives on the stack.  A row of a vector has up to two labels,
- * `name` and `le`; which of them a node's rows have is known before anything is asked, and so is
- * whether there can be more than one row.  A node therefore gives its value for one pair of labels,
- * and no vector is ever built.
+ * An expression is parsed again for every evaluation and lives on the stack. A row of a vector has
+ * at most two labels, `name` and `le`. Before evaluation, it is known which of them each node's
+ * rows have and whether there can be more than one row. A node therefore computes its value for one
+ * pair of labels, and no vector is ever materialized.
  */
 #ifndef SIM_MONITOR_PROMQL_AST_H
 #define SIM_MONITOR_PROMQL_AST_H
 
 #include "sim/monitor/promql.h"
 
-/* A piece of the words. */
+/* A span of the source text. */
 struct piece {
     uint16_t at, bytes;
 };
 
 #define EXCLUDED_MAX 4u
-#define NO_ROW       0xfffeu /* of a kind that lacks the metric */
+#define NO_ROW       0xfffeu /* The kind does not have the metric. */
 
 struct selector {
-    struct piece part;                   /* the one that it names; none: all */
-    struct piece metric;                 /* without the part */
+    struct piece part;                   /* the component's name, or empty to select all */
+    struct piece metric;                 /* the metric's name, without the component */
     struct piece excluded[EXCLUDED_MAX]; /* name!="..." */
     uint8_t excluded_count;
-    uint8_t bucket;           /* le="..."; 0: all */
-    bool histogram;           /* it has buckets */
-    bool bare;                /* a word alone: it may be a value, as in `x.role == master` */
-    uint16_t row[KIND_COUNT]; /* the metric's place by the kind of a part */
-    uint32_t target;          /* the part's; 0: it was never scraped */
+    uint8_t bucket;           /* le="...", or 0 for all buckets */
+    bool histogram;           /* The metric has buckets. */
+    bool bare;                /* A lone word, which may be a value, as in `x.role == master`. */
+    uint16_t row[KIND_COUNT]; /* the metric's index in each kind's table */
+    uint32_t target;          /* the component's target, or 0 if it was never scraped */
     uint64_t window_ns, offset_ns;
 };
 
@@ -62,7 +62,7 @@ enum aggregation {
     AGGREGATIONS
 };
 
-/* In the order in which they bind; those of one rank go from left to right. */
+/* From lowest to highest precedence. Operators of equal precedence associate to the left. */
 enum operator{
     OPERATOR_OR,
     OPERATOR_AND,
@@ -80,30 +80,31 @@ enum operator{
     OPERATORS
 };
 
-/* Which labels a row has.  `shapes` of a node is a set of them: bit 1 << shape. */
+/* A shape is the set of labels that a row has. A node's `shapes` is a set of shapes, with the
+ * bit 1 << shape for each. */
 enum { LABEL_NAME = 1, LABEL_LE = 2, SHAPES = 4 };
 
 enum type {
     TYPE_SCALAR,
     TYPE_ONE,   /* a vector of at most one row, whose labels are known */
-    TYPE_MANY,  /* a vector */
-    TYPE_WINDOW /* of time: for rate and its like only */
+    TYPE_MANY,  /* any other instant vector */
+    TYPE_WINDOW /* a range vector, valid only for rate() and similar functions */
 };
 
 struct node {
     uint8_t kind;
-    uint8_t what; /* enum call, aggregation, operator */
-    uint8_t by;   /* of an aggregation: labels that stay */
-    bool boolean; /* a comparison gives 0 or 1 */
-    bool alike;   /* both sides have the labels of one row */
+    uint8_t what; /* enum call, enum aggregation or enum operator */
+    uint8_t by;   /* the labels that an aggregation keeps */
+    bool boolean; /* The comparison returns 0 or 1 (`bool`). */
+    bool alike;   /* Both operands are single rows with the same labels. */
     uint8_t depth;
     uint8_t type, shapes;
-    uint8_t bucket;    /* `le` of all its rows; 0: none, or they differ */
-    uint8_t asked;     /* TYPE_ONE: 1 it has no row now, 2 `number` is its value */
-    uint16_t named;    /* the selector whose part all its rows are about; 0: none, or they differ */
-    uint16_t selector; /* from 1 on */
-    uint16_t left, right; /* nodes, from 1 on; a call's arguments */
-    struct piece words;   /* for errors */
+    uint8_t bucket;       /* the `le` that all its rows share, or 0 */
+    uint8_t asked;        /* cached result: 1 if it has no row, 2 if `number` is its value */
+    uint16_t named;       /* the selector whose component all its rows belong to, or 0 */
+    uint16_t selector;    /* index from 1 */
+    uint16_t left, right; /* operands or arguments, as node indexes from 1 */
+    struct piece words;   /* source span, for errors */
     double number;
 };
 
@@ -116,7 +117,7 @@ struct expression {
 
 extern const char *const call_names[CALLS], *const aggregation_names[AGGREGATIONS],
                                                 *const operator_signs[OPERATORS];
-extern const uint8_t operator_ranks[OPERATORS]; /* the higher, the more closely it binds */
+extern const uint8_t operator_ranks[OPERATORS]; /* A higher rank binds more tightly. */
 enum { RANK_LEAST = 1, RANK_MOST = 5 };
 
 static inline bool operator_is_set(unsigned sign)
@@ -128,50 +129,51 @@ static inline bool operator_compares(unsigned sign)
     return sign >= OPERATOR_EQUAL && sign <= OPERATOR_LESS_EQUAL;
 }
 
-/* Reads the words; false with the error. */
+/* Parses the text. Returns false and sets the error on failure. */
 bool expression_read(struct expression *expression, const char *words, struct error *error);
-/* Finds its names, and what each node gives.  With `samples` (it is asked) a part may be gone; it
- * is looked for among what was scraped. */
+/* Resolves the names and infers each node's type. During an evaluation (`samples` is not NULL),
+ * a component may have been removed, so it is also looked up among the scraped targets. */
 bool expression_resolve(const struct world *world, const struct samples *samples,
                         struct expression *expression, struct error *error);
 
-/* An error with a piece of the words as its first argument, and its place. */
+/* Sets an error whose first argument and position are those of a source span. */
 bool expression_fail(const struct expression *expression, const struct error_code *id,
                      struct piece piece, const char *second, struct error *error);
-/* The piece as a string, cut to `room`. */
+/* Copies the span to a string, truncated to `room`. */
 const char *piece_copy(const struct expression *expression, struct piece piece, char *to,
                        size_t room);
 #define PIECE_COPY(expression, piece)                                                              \
     piece_copy(expression, piece, (char[NAME_BYTES]){0}, NAME_BYTES)
 
-/* A decimal number as a double, exactly rounded; false when it has more than 15 digits or leaves
- * what can be read exactly. */
+/* Parses a decimal number into a correctly rounded double. Returns false if it has more than 15
+ * digits or its exponent is too large for that. */
 bool number_read(const char *words, size_t bytes, double *number);
 
-/* What is answered now. */
+/* The context of one evaluation. */
 struct question {
     const struct world *world;
     const struct samples *samples;
     struct expression *expression;
-    uint64_t at_ns; /* whole milliseconds */
+    uint64_t at_ns; /* rounded down to whole milliseconds */
 };
 
 struct labels {
     uint32_t target, bucket;
 };
 
-/* The value of a node's row with these labels; false: it has none. */
+/* Evaluates the node's row with these labels. Returns false if there is no such row. */
 bool node_value(const struct question *question, uint16_t node, struct labels labels,
                 double *value);
-/* The one value of a scalar or TYPE_ONE, whatever its labels are. */
+/* Evaluates a scalar or TYPE_ONE node, regardless of its labels. */
 bool node_one(const struct question *question, uint16_t node, double *value);
-/* A window's rate, increase, mean or maximum (promql_window.c). */
+/* Computes a window's rate, increase, mean or maximum (promql_window.c). */
 bool window_value(const struct question *question, enum call call, const struct selector *selector,
                   struct series_name name, double *value);
-/* Of cumulative buckets, of which `has` tells the present ones (promql_window.c). */
+/* Computes a quantile from cumulative buckets. `has` marks those that are present
+ * (promql_window.c). */
 double bucket_quantile(double quantile, const double counts[BUCKETS], const bool has[BUCKETS]);
 
-/* Goes through the rows of a node; of the labels in `fixed` only those that `of` has. */
+/* An iterator over a node's rows. The labels in `fixed` must have the values in `of`. */
 struct row_walk {
     struct labels next, first, last, of;
     unsigned fixed;

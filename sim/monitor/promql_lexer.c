@@ -1,4 +1,4 @@
-/* The words of an expression, piece by piece. */
+/* Splits a PromQL expression into tokens. */
 #include "sim/engine/ascii.h"
 #include "sim/monitor/promql_lexer.h"
 

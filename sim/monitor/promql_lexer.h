@@ -1,4 +1,4 @@
-/* Reading the words of an expression piece by piece: for promql_parser.c. */
+/* The PromQL tokenizer, used by promql_parser.c. */
 #ifndef SIM_MONITOR_PROMQL_LEXER_H
 #define SIM_MONITOR_PROMQL_LEXER_H
 
@@ -15,24 +15,24 @@ static inline bool is_letter(char c)
 {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_';
 }
-/* Passes over blanks. */
+/* Skips whitespace and returns the current position. */
 const char *reader_here(struct reader *reader);
-/* A word's letters, digits and _; 0: none stands there. */
+/* Returns the length of the identifier at `at` (letters, digits and _), or 0 if there is none. */
 size_t word_length(const char *at);
-/* Keywords and aggregations may be written in capitals. */
+/* Compares case-insensitively, because keywords and aggregations may be uppercase. */
 bool word_is(const char *at, size_t length, const char *word);
-/* What stands here, for an error: a word, a number, or one sign. */
+/* Returns the current token for an error message: a word, a number or a single character. */
 struct piece reader_piece(struct reader *reader);
 
-/* Go on behind it, if it stands here. */
+/* These consume the given token if it is next. */
 bool reader_take_sign(struct reader *reader, char sign);
 bool reader_take_word(struct reader *reader, const char *word);
-/* The same; else with the error. */
+/* Like reader_take_sign, but sets the error if the character is not next. */
 bool reader_need_sign(struct reader *reader, char sign);
 
-/* Prometheus knows what stands here, and it is not built. */
+/* Returns whether the next token is valid PromQL that is not supported here. */
 bool reader_knows(struct reader *reader);
-/* These give 0, which is no node. */
+/* These set the error and return 0, which means no node. */
 uint16_t reader_fail(struct reader *reader, const struct error_code *id, struct piece piece,
                      const char *second);
 uint16_t reader_fail_here(struct reader *reader, const struct error_code *id, const char *second);

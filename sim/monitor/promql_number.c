@@ -1,4 +1,4 @@
-/* Numbers and durations as PromQL writes them, read exactly: no locale, no library. */
+/* Parses PromQL numbers and durations exactly, without the C library's locale-dependent parsers. */
 #include "sim/monitor/promql_ast.h"
 
 /* Up to 15 digits are exact as a double, and so are the powers of ten up to 22: one multiplication
@@ -13,7 +13,7 @@ static double power_of_ten(unsigned exponent)
     return power;
 }
 
-/* e9, e-3: false when there is no digit after the e. */
+/* Parses an exponent such as e9 or e-3. Returns false if the text ends before its digits. */
 static bool exponent_read(const char **words, const char *end, int *exponent)
 {
     const char *at = *words + 1;
@@ -64,7 +64,7 @@ bool number_read(const char *words, size_t bytes, double *number)
     return true;
 }
 
-/* The units in the order in which they must come, as in model.ParseDuration. */
+/* The units in the order in which they must appear, as in model.ParseDuration. */
 static const struct {
     const char *words;
     uint64_t ns;

@@ -1,6 +1,6 @@
 /*
- * From words to nodes, by Prometheus's grammar and its order of binding (generated_parser.y of
- * 2.42).  Names are looked up later.
+ * Parses PromQL into a syntax tree, following Prometheus's grammar and operator precedence
+ * (generated_parser.y of 2.42). Names are resolved later.
  */
 #include "sim/engine/ascii.h"
 #include "sim/monitor/promql_lexer.h"
@@ -14,7 +14,7 @@ const uint8_t operator_ranks[OPERATORS] = {1, 2, 2, 3, 3, 3, 3, 3, 3, 4, 4, 5, 5
 
 static uint16_t read_binary(struct reader *reader, unsigned rank);
 
-/* --- nodes ------------------------------------------------------------------------------------ */
+/* --- Nodes ------------------------------------------------------------------------------------ */
 
 static uint8_t depth_of(const struct reader *reader, uint16_t left, uint16_t right)
 {
@@ -49,7 +49,7 @@ static uint16_t node_make(struct reader *reader, enum node_kind kind, unsigned w
     return id;
 }
 
-/* --- selectors -------------------------------------------------------------------------------- */
+/* --- Selectors -------------------------------------------------------------------------------- */
 
 static uint64_t read_duration(struct reader *reader)
 {
@@ -79,7 +79,7 @@ static bool read_bucket(struct reader *reader, struct selector *selector, struct
     return false;
 }
 
-/* name="cache", name!="cache", le="0.5" */
+/* Parses one label matcher: name="cache", name!="cache" or le="0.5". */
 static bool read_matcher(struct reader *reader, struct selector *selector)
 {
     struct piece label = reader_piece(reader);
@@ -133,7 +133,7 @@ static bool read_matchers(struct reader *reader, struct selector *selector)
     return reader_need_sign(reader, '}');
 }
 
-/* The window and the offset behind it. */
+/* Parses the optional range and offset. */
 static bool read_times(struct reader *reader, struct selector *selector)
 {
     if (reader_take_sign(reader, '[')) {
@@ -156,7 +156,8 @@ static bool read_times(struct reader *reader, struct selector *selector)
     return true;
 }
 
-/* `part_bytes` of a name and a dot stand before the metric; 0: it is a metric of all. */
+/* `part_bytes` is the length of the component name before the dot, or 0 if the metric has no
+ * such prefix. */
 static uint16_t read_selector(struct reader *reader, size_t part_bytes)
 {
     uint32_t start = reader->at;
@@ -179,7 +180,7 @@ static uint16_t read_selector(struct reader *reader, size_t part_bytes)
     return node;
 }
 
-/* --- calls ------------------------------------------------------------------------------------ */
+/* --- Function calls --------------------------------------------------------------------------- */
 
 static bool read_by(struct reader *reader, uint8_t *by)
 {
@@ -199,7 +200,7 @@ static bool read_by(struct reader *reader, uint8_t *by)
     return reader_need_sign(reader, ')');
 }
 
-/* sum by (le) (...), sum(...) by (le) */
+/* Parses `sum by (le) (...)` or `sum(...) by (le)`. */
 static uint16_t read_aggregation(struct reader *reader, unsigned what, uint32_t start)
 {
     uint8_t by = 0;
@@ -233,7 +234,7 @@ static uint16_t read_call(struct reader *reader, unsigned what, uint32_t start)
                : 0;
 }
 
-/* A word is a function, an aggregation or a metric. */
+/* An identifier is a function, an aggregation or a metric. */
 static uint16_t read_word(struct reader *reader)
 {
     const char *at = reader_here(reader);
@@ -257,7 +258,7 @@ static uint16_t read_word(struct reader *reader)
     return reader_fail_here(reader, ERROR_PROMQL_NOT_BUILT, NULL);
 }
 
-/* --- operands and operators ------------------------------------------------------------------- */
+/* --- Operands and operators ------------------------------------------------------------------- */
 
 static uint16_t read_number(struct reader *reader)
 {
@@ -288,7 +289,7 @@ static uint16_t read_inside(struct reader *reader)
     return inside;
 }
 
-/* The name of a part, or of a link; it may hold a minus. */
+/* Returns the length of a component or link name, which may contain a hyphen. */
 static size_t part_length(const char *at)
 {
     size_t n = 0;
@@ -321,7 +322,7 @@ static uint16_t read_operand(struct reader *reader)
     return reader_fail_here(reader, at[0] ? ERROR_PROMQL_OPERAND : ERROR_PROMQL_ENDS, NULL);
 }
 
-/* The operator that stands here; OPERATORS: none. */
+/* Returns the operator at the current position, or OPERATORS if there is none. */
 static unsigned operator_here(struct reader *reader, size_t *bytes)
 {
     const char *at = reader_here(reader);
@@ -332,7 +333,7 @@ static unsigned operator_here(struct reader *reader, size_t *bytes)
         size_t n = strlen(operator_signs[i]);
         bool same = operator_is_set(i) ? length && word_is(at, length, operator_signs[i])
                                        : strncmp(at, operator_signs[i], n) == 0;
-        if (same && n > *bytes) { /* >= is no > */
+        if (same && n > *bytes) { /* Take the longest match: >= rather than >. */
             found = i;
             *bytes = n;
         }
@@ -340,7 +341,8 @@ static unsigned operator_here(struct reader *reader, size_t *bytes)
     return found;
 }
 
-/* on, ignoring and their like are for the many labels of real targets. */
+/* Rejects on, ignoring, group_left and group_right, which are meant for the many labels of real
+ * targets. */
 static bool no_matching(struct reader *reader)
 {
     static const char *const words[] = {"on", "ignoring", "group_left", "group_right"};

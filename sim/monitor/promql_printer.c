@@ -1,6 +1,6 @@
 /*
- * An expression as Prometheus takes it: with the names of exporters, and with what makes one part
- * go with any other.
+ * Prints an expression in the form that real Prometheus accepts, with the exporters' metric names
+ * and the explicit vector matching that single-component selectors need.
  */
 #include "sim/monitor/promql_ast.h"
 
@@ -31,7 +31,7 @@ void promql_duration_add(struct text *text, uint64_t ns)
     text_printf(text, "%" PRIu64 "%s", ns / units[unit].ns, units[unit].words);
 }
 
-/* The first kind that has the metric. */
+/* Returns the first kind that has the metric. */
 static unsigned kind_of(const struct selector *selector)
 {
     unsigned kind = 1;
@@ -73,7 +73,7 @@ static void selector_write(const struct writer *writer, const struct selector *s
     }
 }
 
-/* A word of a metric, which stands for a number. */
+/* Writes a metric's named value as its number. */
 static void word_write(const struct writer *writer, const struct node *node)
 {
     const struct selector *selector = &writer->from->selector[node->selector];
@@ -84,7 +84,7 @@ static void word_write(const struct writer *writer, const struct node *node)
     text_add_u64(writer->to, place);
 }
 
-/* In parentheses where it binds less closely than what is around it. */
+/* Writes an operand, in parentheses if it binds less tightly than the enclosing operator. */
 static void side_write(const struct writer *writer, uint16_t id, unsigned rank)
 {
     const struct node *node = &writer->from->node[id];
@@ -94,7 +94,7 @@ static void side_write(const struct writer *writer, uint16_t id, unsigned rank)
     text_add(writer->to, loose ? ")" : "");
 }
 
-/* What makes the rows of both sides meet, where their labels alone do not. */
+/* Returns the vector matching clause that is needed if the operands' labels do not match. */
 static const char *matching_of(const struct node *node, const struct node *left,
                                const struct node *right)
 {
@@ -112,7 +112,8 @@ static void operator_write(const struct writer *writer, const struct node *node)
     const struct node *left = &writer->from->node[node->left];
     const struct node *right = &writer->from->node[node->right];
     unsigned rank = operator_ranks[node->what];
-    /* `or` of a part and of what has no labels: both lose them, so that they are one number. */
+    /* For `or` between a single row and a row without labels, sum() drops the labels so that the
+     * result is one value. */
     bool bare = node->what == OPERATOR_OR && node->type == TYPE_ONE && !node->alike;
     text_add(writer->to, bare && left->shapes != 1 ? "sum(" : "");
     side_write(writer, node->left, bare && left->shapes != 1 ? 0 : rank);

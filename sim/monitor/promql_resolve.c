@@ -1,6 +1,6 @@
 /*
- * What the names of an expression lead to, and which rows each of its nodes can give: known before
- * anything is scraped, so that what cannot be right is refused at once.
+ * Resolves the names in an expression and infers which rows each node can produce. This needs no
+ * samples, so an invalid expression is rejected immediately.
  */
 #include "sim/monitor/promql_ast.h"
 
@@ -25,7 +25,7 @@ bool expression_fail(const struct expression *expression, const struct error_cod
     return false;
 }
 
-/* --- names ------------------------------------------------------------------------------------ */
+/* --- Names ------------------------------------------------------------------------------------ */
 
 static bool no_part(const struct world *world, const struct expression *expression,
                     struct piece part, struct error *error)
@@ -69,7 +69,8 @@ static bool no_metric(const struct expression *expression, const struct selector
     return false;
 }
 
-/* The kind of the part with this name, which may be gone: then what it was. */
+/* Returns the kind of the named component. If it was removed, returns the kind that it was
+ * scraped as. */
 static unsigned part_kind(const struct world *world, const struct samples *samples,
                           const char *name)
 {
@@ -82,7 +83,7 @@ static unsigned part_kind(const struct world *world, const struct samples *sampl
     return KIND_NONE;
 }
 
-/* Where the metric stands in the tables of the kinds; how many have it. */
+/* Finds the metric's index in each kind's table, and returns how many kinds have it. */
 static unsigned rows_find(const struct world *world, const struct expression *expression,
                           struct selector *selector, unsigned only)
 {
@@ -102,7 +103,8 @@ static unsigned rows_find(const struct world *world, const struct expression *ex
         }
         if (row < 0 || (!only && kind_is_scraped_by_name(catalog[kind])))
             continue;
-        /* Without a part, `cpu` is that of machines: a process counts in cores, not in machines. */
+        /* Without a component name, `cpu` selects only machines, because a process's `cpu` is
+         * relative to one core. */
         if (!only && row != (int)SERIES_UP && catalog[kind]->metrics[row].read == process_read_cpu)
             continue;
         selector->row[kind] = (uint16_t)row;
@@ -131,7 +133,7 @@ static bool selector_resolve(const struct world *world, const struct samples *sa
     return no_metric(expression, selector, kind ? catalog[kind] : NULL, error);
 }
 
-/* The row of the table that says what the selector's values are; NULL: `up`, or none. */
+/* Returns the definition of the selector's metric, or NULL for `up` or an unknown metric. */
 static const struct metric *selector_metric(const struct selector *selector, const char **named)
 {
     *named = NULL;
@@ -146,7 +148,8 @@ static const struct metric *selector_metric(const struct selector *selector, con
     return NULL;
 }
 
-/* `x.master_link_status == down`: the word is a value, and stands for its place. */
+/* In `x.master_link_status == down`, the bare word is a named value. This replaces it with its
+ * index. */
 static bool word_resolve(struct expression *expression, uint16_t of, uint16_t word,
                          struct error *error)
 {
@@ -165,7 +168,7 @@ static bool word_resolve(struct expression *expression, uint16_t of, uint16_t wo
     }
     node->kind = NODE_NUMBER;
     node->number = (double)(int64_t)place;
-    node->selector = metric->selector; /* whose word it is */
+    node->selector = metric->selector; /* the metric that the value belongs to */
     return true;
 }
 
@@ -186,7 +189,7 @@ static bool names_resolve(const struct world *world, const struct samples *sampl
     return true;
 }
 
-/* --- what a node gives ------------------------------------------------------------------------ */
+/* --- Type inference --------------------------------------------------------------------------- */
 
 static void vector_set(struct node *node, unsigned shapes, uint16_t named, uint8_t bucket)
 {
@@ -200,7 +203,7 @@ static void vector_set(struct node *node, unsigned shapes, uint16_t named, uint8
     node->type = one ? TYPE_ONE : TYPE_MANY;
 }
 
-/* One value, like a row without labels. */
+/* A scalar is treated like a single row without labels. */
 static void scalar_set(struct node *node)
 {
     vector_set(node, 1, 0, 0);
@@ -255,7 +258,7 @@ static bool call_type(struct expression *expression, struct node *node, struct e
         vector_set(node, 1, 0, 0);
         return left->type == TYPE_SCALAR || wrong_call(expression, node, error);
     case CALL_ABSENT:
-        /* It has the labels that its selector asks for. */
+        /* The result has the labels that the selector matches on. */
         if (left->kind == NODE_SELECTOR)
             shapes = (left->named ? LABEL_NAME : 0) | (left->bucket ? LABEL_LE : 0);
         vector_set(node, 1u << shapes, shapes & LABEL_NAME ? left->named : 0, left->bucket);
@@ -282,7 +285,7 @@ static bool same_part(const struct expression *expression, uint16_t a, uint16_t 
             memcmp(expression->words + one.at, expression->words + other.at, one.bytes) == 0);
 }
 
-/* The rows of an operator between two vectors. */
+/* Infers the rows of an operator between two vectors. */
 static void operator_rows(const struct expression *expression, struct node *node,
                           const struct node *left, const struct node *right)
 {
@@ -345,7 +348,7 @@ static bool aggregation_type(struct expression *expression, struct node *node, s
     return true;
 }
 
-/* Of a node whose own are known: they come before it. */
+/* Infers a node's type. Its operands precede it in the array, so their types are already known. */
 static bool node_type(struct expression *expression, struct node *node, bool asked,
                       struct error *error)
 {

@@ -1,6 +1,7 @@
 /*
- * What a window of samples, and a histogram's buckets, come to: functions.go and quantile.go of
- * Prometheus 2.42, step by step, since the last bit of a sum depends on its order.
+ * Implements the range functions and histogram_quantile. It follows functions.go and quantile.go of
+ * Prometheus 2.42 step by step, because the last bit of a floating-point sum depends on the order
+ * of operations.
  */
 #include "sim/monitor/promql_ast.h"
 
@@ -9,7 +10,7 @@ static double absolute(double number)
     return number < 0 ? -number : number;
 }
 
-/* No number but an infinite one differs from itself by something else than 0. */
+/* For a number that is not NaN, x - x is nonzero only if x is infinite. */
 static bool is_infinite(double number)
 {
     return number == number && number - number != 0;
@@ -20,7 +21,7 @@ struct window {
     uint64_t end_ns;
 };
 
-/* The next sample in the window, both edges included; markers are passed over. */
+/* Returns the next sample in the window, including both ends and skipping stale markers. */
 static bool window_next(struct window *window, struct sample *sample)
 {
     while (samples_next(&window->samples, sample)) {
@@ -37,7 +38,7 @@ static double seconds(uint64_t from_ns, uint64_t to_ns)
     return (double)((int64_t)(to_ns / MS_NS) - (int64_t)(from_ns / MS_NS)) / 1000;
 }
 
-/* How much a counter grew: a drop is a restart from 0. */
+/* Returns a counter's increase. A drop counts as a reset to 0. */
 static double grown_of(struct window window, double first, double last)
 {
     struct sample sample;
@@ -50,7 +51,7 @@ static double grown_of(struct window window, double first, double last)
     return grown;
 }
 
-/* extrapolatedRate */
+/* Mirrors extrapolatedRate. */
 static bool rate_value(struct window window, const struct selector *selector, uint64_t start_ns,
                        bool early, bool is_rate, double *value)
 {
@@ -78,7 +79,7 @@ static bool rate_value(struct window window, const struct selector *selector, ui
     reach += to_start < threshold ? to_start : between / 2;
     reach += to_end < threshold ? to_end : between / 2;
     double factor = reach / covered;
-    if (is_rate) { /* as Go's Duration.Seconds */
+    if (is_rate) { /* as in Go's Duration.Seconds */
         uint64_t whole = selector->window_ns / SECOND_NS, rest_ns = selector->window_ns % SECOND_NS;
         factor /= (double)whole + (double)rest_ns / 1e9;
     }
@@ -86,7 +87,7 @@ static bool rate_value(struct window window, const struct selector *selector, ui
     return true;
 }
 
-/* Neumaier's sum, which keeps what is cut off in `rest`. */
+/* Neumaier summation, which keeps the rounding error in `rest`. */
 static void sum_add(double number, double *sum, double *rest)
 {
     double next = *sum + number;
@@ -130,7 +131,7 @@ bool window_value(const struct question *question, enum call call, const struct 
     if (selector->offset_ns > question->at_ns)
         return false;
     uint64_t end_ns = question->at_ns - selector->offset_ns;
-    bool early = selector->window_ns > end_ns; /* it begins before the world */
+    bool early = selector->window_ns > end_ns; /* The window starts before time 0. */
     uint64_t start_ns = early ? selector->window_ns - end_ns : end_ns - selector->window_ns;
     struct window window = {
         samples_from(question->world, question->samples, name, early ? 0 : start_ns), end_ns};
@@ -145,7 +146,7 @@ bool window_value(const struct question *question, enum call call, const struct 
     }
 }
 
-/* --- buckets ---------------------------------------------------------------------------------- */
+/* --- Histogram buckets ------------------------------------------------------------------------ */
 
 static double bound_of(unsigned bucket)
 {
@@ -165,7 +166,7 @@ double bucket_quantile(double quantile, const double counts[BUCKETS], const bool
     for (unsigned i = 0; i < BUCKETS; i++) {
         if (!has[i])
             continue;
-        /* A bucket that holds less than the one before it was scraped halfway. */
+        /* A bucket with a lower count than the previous one was scraped during an update. */
         if (n == 0 || counts[i] > most)
             most = counts[i];
         up_to[n] = counts[i] < most ? most : counts[i];

@@ -1,11 +1,11 @@
-/* An alerting rule: AlertingRule.Eval of Prometheus 2.42 (rules/alerting.go). */
+/* Evaluates an alerting rule like AlertingRule.Eval of Prometheus 2.42 (rules/alerting.go). */
 #include "sim/monitor/rule.h"
 
 struct evaluation {
     struct world *world;
     struct rule *rule;
     uint64_t at_ns;
-    uint32_t next; /* rows come in the order in which they are kept */
+    uint32_t next; /* Result rows arrive in the order in which they are stored. */
 };
 
 static struct rule_row *row_at(const struct world *world, const struct rule *rule, uint32_t i)
@@ -20,7 +20,7 @@ static int row_order(const struct promql_row *a, const struct promql_row *b)
     return left < right ? -1 : left > right;
 }
 
-/* A row of the answer: one that goes on, or a new one, which is pending. */
+/* Handles one result row, by updating an existing row or adding a pending one. */
 static void row_found(void *user, const struct promql_row *row)
 {
     struct evaluation *evaluation = user;
@@ -43,7 +43,7 @@ static void row_found(void *user, const struct promql_row *row)
     known->answered = 1;
 }
 
-/* Does it stay, pending or firing? */
+/* Updates a row's state after an evaluation. Returns whether it remains pending or firing. */
 static bool row_settle(struct rule_row *row, const struct rule_times *times, uint64_t at_ns)
 {
     if (!row->answered) {

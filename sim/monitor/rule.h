@@ -1,7 +1,8 @@
 /*
- * An alerting rule: which rows of its answer are pending, and which fire.
+ * The state of an alerting rule: which rows of its result are pending and which are firing.
  *
- * Each row has its own `for`, as in Prometheus: one evaluation without it starts the count anew.
+ * As in Prometheus, each row has its own `for` timer, which restarts if the row is missing from one
+ * evaluation.
  */
 #ifndef SIM_MONITOR_RULE_H
 #define SIM_MONITOR_RULE_H
@@ -9,28 +10,28 @@
 #include "sim/monitor/promql.h"
 
 struct rule_row {
-    struct promql_row row; /* as it was answered last */
-    uint64_t since_ns;     /* pending since */
-    uint64_t fired_ns;     /* firing since; TIME_NEVER: not yet */
-    uint64_t gone_ns;      /* keep_firing_for: without an answer since; TIME_NEVER: it has one */
-    uint64_t answered;     /* 1 within an evaluation */
+    struct promql_row row; /* from the last result that contained it */
+    uint64_t since_ns;     /* when it became pending */
+    uint64_t fired_ns;     /* when it started firing, or TIME_NEVER */
+    uint64_t gone_ns;      /* for keep_firing_for: when it left the result, or TIME_NEVER */
+    uint64_t answered;     /* 1 during an evaluation if it is in the result */
 };
 
-/* Zero is one that was never evaluated. */
+/* A zeroed struct is a rule that has never been evaluated. */
 struct rule {
-    struct vector rows; /* struct rule_row: what is pending or fires */
-    uint32_t firing;    /* of them */
+    struct vector rows; /* struct rule_row, for the pending and firing rows */
+    uint32_t firing;    /* how many of them are firing */
 };
 
 struct rule_times {
     uint64_t for_ns, keep_firing_ns;
 };
 
-/* One evaluation. */
+/* Evaluates the rule once and updates its rows. */
 void rule_evaluate(struct world *world, const struct samples *samples, const char *expression,
                    const struct rule_times *times, uint64_t at_ns, struct rule *rule);
 
-/* Forgets all, as a restart of the monitor does. */
+/* Discards all state, as a restart of the monitor does. */
 void rule_clear(struct world *world, struct rule *rule);
 
 #endif

@@ -1,23 +1,23 @@
 /*
- * Series of samples in the arena.
+ * Stores time series in the arena.
  *
- * Samples of one value at an even distance are one run, so that what never changes costs nothing.
- * A target has its series in the order of their metrics; a scrape finds each by halving.
+ * Evenly spaced samples with the same value are run-length encoded, so a constant series does not
+ * grow. A target's series are sorted by metric and found by binary search.
  */
 #include "sim/monitor/samples.h"
 
-#define STALE 0x7ff0000000000002ull /* the bits of Prometheus's marker, a NaN of its own */
+#define STALE 0x7ff0000000000002ull /* the special NaN that Prometheus uses as its stale marker */
 
 /* `count` samples of one value, each `step_ms` after the one before. */
 struct sample_run {
     uint64_t first_ms;
-    uint64_t value; /* the bits of a double: a marker is a NaN, which equals nothing */
+    uint64_t value; /* the bits of a double, because a marker is a NaN and never compares equal */
     uint32_t step_ms, count;
 };
 
 struct series {
     uint16_t metric, bucket;
-    uint32_t first; /* runs before it are too old */
+    uint32_t first; /* Runs before this index have expired. */
     struct vector runs;
 };
 
@@ -45,9 +45,10 @@ enum kind_id samples_target_kind(const struct world *world, const struct samples
     return (enum kind_id)target_at(world, samples, target)->kind;
 }
 
-/* --- targets and series ----------------------------------------------------------------------- */
+/* --- Targets and series ----------------------------------------------------------------------- */
 
-/* Where the name stands, or would, among the sorted. */
+/* Returns the name's position in the sorted index, or the position at which it would be
+ * inserted. */
 static uint32_t name_place(const struct world *world, const struct samples *samples,
                            const char *name, enum kind_id kind, uint32_t *target)
 {
@@ -137,14 +138,14 @@ static struct series *series_make(struct world *world, struct samples *samples,
     return at;
 }
 
-/* --- adding ----------------------------------------------------------------------------------- */
+/* --- Adding samples --------------------------------------------------------------------------- */
 
 static uint64_t last_ms(const struct sample_run *run)
 {
     return run->first_ms + (uint64_t)(run->count - 1) * run->step_ms;
 }
 
-/* Passes over what is too old; when that is half of all, it is given back. */
+/* Skips the expired runs, and compacts the array once they make up half of it. */
 static void series_trim(struct world *world, const struct samples *samples, struct series *series,
                         uint64_t at_ms)
 {
@@ -169,7 +170,7 @@ static void bits_add(struct world *world, struct samples *samples, struct series
         struct sample_run *last = vector_at(&world->region, &series->runs, series->runs.count - 1);
         uint64_t step_ms = at_ms - last_ms(last);
         if (at_ms <= last_ms(last))
-            return; /* a second sample of one moment is dropped */
+            return; /* A sample that is not newer than the last one is dropped. */
         if (bits == last->value && step_ms <= UINT32_MAX &&
             (last->count == 1 || step_ms == last->step_ms)) {
             last->step_ms = (uint32_t)step_ms;
@@ -241,7 +242,7 @@ void samples_clear(struct world *world, struct samples *samples)
     vector_clear(region, &samples->by_name);
 }
 
-/* --- reading ---------------------------------------------------------------------------------- */
+/* --- Reading ---------------------------------------------------------------------------------- */
 
 struct sample_cursor samples_from(const struct world *world, const struct samples *samples,
                                   struct series_name name, uint64_t from_ns)
@@ -308,7 +309,7 @@ bool samples_last(const struct world *world, const struct samples *samples, stru
     return false;
 }
 
-/* --- values ----------------------------------------------------------------------------------- */
+/* --- Values ----------------------------------------------------------------------------------- */
 
 bool sample_value(const struct kind *kind, unsigned metric, const struct value *value,
                   double *number)

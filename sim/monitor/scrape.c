@@ -1,8 +1,8 @@
 /*
- * Scraping: the monitor asks the exporter of each part and each machine, over the network.
+ * Scrapes the exporter of every component and machine over the network.
  *
- * Prometheus keeps a connection open from one scrape to the next.  A sample has the time at which
- * its scrape began.  Sources: Prometheus 2.42 (scrape/scrape.go, discovery/manager.go); TRUTH
+ * Prometheus keeps each connection open between scrapes. A sample's timestamp is the start of its
+ * scrape. Sources: Prometheus 2.42 (scrape/scrape.go, discovery/manager.go); TRUTH
  * alarm.scrape-short.1, scrape-timeout.1, up.causes.1, stale.1.
  */
 #include "sim/monitor/monitor_state.h"
@@ -10,14 +10,14 @@
 #include "sim/net/payload.h"
 #include "sim/server/server_state.h"
 
-#define DISCOVERY_NS (5 * SECOND_NS) /* discovery.Manager: changes are handed on each 5 s */
+#define DISCOVERY_NS (5 * SECOND_NS) /* discovery.Manager publishes changes every 5 s. */
 
 static struct scraped_part *part_at(const struct world *world, uint32_t id, uint32_t place)
 {
     return vector_at(&world->region, &monitor_of(world, id)->parts, place);
 }
 
-/* --- what there is to scrape ------------------------------------------------------------------ */
+/* --- Target discovery ------------------------------------------------------------------------- */
 
 static bool is_wanted(const struct world *world, uint32_t part)
 {
@@ -60,7 +60,7 @@ static void part_add(struct world *world, uint32_t id, uint32_t component)
     scrape_next(world, id, place);
 }
 
-/* It is no part of the world any more, or shall not be scraped: its series end. */
+/* Ends the series of a component that was removed or should no longer be scraped. */
 static void part_remove(struct world *world, uint32_t id, uint32_t place)
 {
     struct scraped_part *part = part_at(world, id, place);
@@ -88,7 +88,7 @@ void scrape_discover(struct world *world, uint32_t id)
             part_add(world, id, one);
 }
 
-/* --- one scrape ------------------------------------------------------------------------------- */
+/* --- One scrape ------------------------------------------------------------------------------- */
 
 static uint64_t patience_ns(const struct world *world, uint32_t id)
 {
@@ -150,7 +150,9 @@ void scrape_due(struct world *world, uint32_t id, uint32_t place)
         return;
     }
     bool asks = component_at(world, id)->paused == 0 && part->asks == 0;
-    if (asks) /* its patience may end as the next scrape begins, and must end before it */
+    /* Schedule the timeout first, because it may coincide with the next scrape and must fire
+     * before it. */
+    if (asks)
         part->patience = monitor_at(world, id, world->now_ns + patience_ns(world, id),
                                     MONITOR_EVENT_PATIENCE, place);
     scrape_next(world, id, place);
@@ -188,9 +190,9 @@ void scrape_thaw(struct world *world, uint32_t id)
             give_up(world, id, part_at(world, id, i));
 }
 
-/* --- the answer ------------------------------------------------------------------------------- */
+/* --- The response ----------------------------------------------------------------------------- */
 
-/* A metric that has no value any more ends its series. */
+/* Marks a series as stale if its metric is missing from the response. */
 static void series_end(struct world *world, uint32_t id, const struct scraped_part *part,
                        const uint64_t *had)
 {
@@ -233,7 +235,7 @@ static void actuator_answered(struct world *world, uint32_t id, uint32_t place,
     answered(world, id, place, &page);
 }
 
-/* Go's client asks again, on a new connection, where one that it had used before was closed. */
+/* Go's HTTP client retries on a new connection if a reused one was closed. */
 static void closed(struct world *world, uint32_t id, uint32_t place)
 {
     struct scraped_part *part = part_at(world, id, place);
@@ -261,14 +263,14 @@ void scrape_socket(struct world *world, uint32_t id, uint32_t socket, enum socke
         closed(world, id, place);
 }
 
-/* --- its process ------------------------------------------------------------------------------ */
+/* --- Process lifecycle ------------------------------------------------------------------------ */
 
 void scrape_start(struct world *world, uint32_t id)
 {
     monitor_at(world, id, world->now_ns, MONITOR_EVENT_DISCOVER, 0);
 }
 
-/* Nobody is left who could end a series: its last sample stands for 5 minutes. */
+/* No stale markers are written, so each series' last sample remains valid for 5 minutes. */
 void scrape_stop(struct world *world, uint32_t id)
 {
     struct monitor *monitor = monitor_of(world, id);

@@ -1,9 +1,9 @@
 /*
- * What Prometheus and its Alertmanager take from their files, and what they refuse.
+ * Loads and validates the configuration files of Prometheus and Alertmanager.
  *
- * One that starts with a file that it refuses ends at once; one that runs goes on with the settings
- * that it had.  Sources: Prometheus 2.42 (config/config.go, cmd/prometheus/main.go), Alertmanager
- * 0.25 (config/config.go, config/coordinator.go).
+ * A program that starts with an invalid file exits immediately, while a running one keeps its
+ * previous settings. Sources: Prometheus 2.42 (config/config.go, cmd/prometheus/main.go),
+ * Alertmanager 0.25 (config/config.go, config/coordinator.go).
  */
 #include <string.h>
 
@@ -17,9 +17,9 @@ static uint64_t file_value(const struct world *world, uint32_t id, unsigned para
     return file[parameter];
 }
 
-/* --- what is refused -------------------------------------------------------------------------- */
+/* --- Validation ------------------------------------------------------------------------------- */
 
-/* A timeout that nobody wrote is shortened to the interval. */
+/* A default timeout is not an error, because it is capped at the interval. */
 static bool prometheus_refuses(const struct world *world, uint32_t id, struct text *why)
 {
     if (!parameter_is_written(world, id, MONITOR_SCRAPE_TIMEOUT) ||
@@ -99,7 +99,7 @@ static void refusal_say(struct world *world, uint32_t id, enum monitor_program p
     trace(world, id, TRACE_SETTINGS_REFUSED, 0, 0);
 }
 
-/* --- what is taken ---------------------------------------------------------------------------- */
+/* --- Applying settings ------------------------------------------------------------------------ */
 
 static unsigned first_of(enum monitor_program program)
 {
@@ -118,7 +118,7 @@ static uint64_t copied(struct world *world, unsigned parameter, uint64_t value)
                : value;
 }
 
-/* The file's settings are the process' own now. */
+/* Makes the file's settings the running ones, and saves them as the last valid settings. */
 static void take(struct world *world, uint32_t id, enum monitor_program program)
 {
     for (unsigned i = first_of(program); i < end_of(program); i++) {
@@ -131,14 +131,14 @@ static void take(struct world *world, uint32_t id, enum monitor_program program)
     }
 }
 
-/* The process goes on with what it took last. */
+/* Restores the last valid settings. */
 static void keep(struct world *world, uint32_t id, enum monitor_program program)
 {
     for (unsigned i = first_of(program); i < end_of(program); i++)
         parameter_put(world, id, i, copied(world, i, monitor_of(world, id)->taken[i]));
 }
 
-/* --- when ------------------------------------------------------------------------------------- */
+/* --- Startup and reload ----------------------------------------------------------------------- */
 
 bool monitor_file_start(struct world *world, uint32_t id, enum monitor_program program)
 {

@@ -1,4 +1,7 @@
-/* What a person sees of a monitor: what was scraped last, graphs, alerts. */
+/*
+ * Read-only queries about the monitor for display: the latest samples, graphs and alerts. It also
+ * sets silences.
+ */
 #include "sim/monitor/monitor_state.h"
 
 const struct samples *monitor_samples(const struct world *world)
@@ -13,14 +16,14 @@ void alert_silence(struct world *world, uint32_t alert, uint64_t for_ns)
     trace(world, alert, TRACE_SILENCED, for_ns, 0);
 }
 
-/* --- one metric ------------------------------------------------------------------------------- */
+/* --- Single metrics --------------------------------------------------------------------------- */
 
 static int64_t rounded(double number)
 {
     return number < 0 ? -(int64_t)(0.5 - number) : (int64_t)(number + 0.5);
 }
 
-/* What sample_value made of a value, back in its unit. */
+/* Converts a result of sample_value back to the metric's own unit. */
 static int64_t number_of(enum unit unit, double value)
 {
     switch (unit) {
@@ -37,7 +40,7 @@ static int64_t number_of(enum unit unit, double value)
     }
 }
 
-/* NAME.METRIC as a series, with its kind; `up` is one of every part's. */
+/* Resolves NAME.METRIC to a series and the component's kind. Every component has `up`. */
 static bool series_of(const struct world *world, const char *metric, struct series_name *series,
                       const struct kind **kind)
 {
@@ -77,16 +80,16 @@ bool monitor_scraped(struct world *world, const char *metric, struct value *valu
     return true;
 }
 
-/* --- graphs ----------------------------------------------------------------------------------- */
+/* --- Graphs ----------------------------------------------------------------------------------- */
 
-/* A counter's rate between two scrapes; where it fell, its process began anew. */
+/* Returns a counter's rate between two scrapes. A drop means that its process restarted. */
 static double rate_of(const struct sample *before, const struct sample *now)
 {
     double grown = now->value < before->value ? now->value : now->value - before->value;
     return grown * (double)SECOND_NS / (double)(now->at_ns - before->at_ns);
 }
 
-/* Goes on to the sample of this moment; false: the scrape did not bring the series. */
+/* Advances to the sample at `at_ns`. Returns false if that scrape did not include the series. */
 static bool sample_at(struct sample_cursor *cursor, uint64_t at_ns, struct sample *before,
                       struct sample *now)
 {
@@ -125,7 +128,7 @@ uint32_t monitor_graph(struct world *world, const char *metric, uint64_t from_ns
     return count;
 }
 
-/* --- alerts ----------------------------------------------------------------------------------- */
+/* --- Alerts ----------------------------------------------------------------------------------- */
 
 static uint64_t since(const struct world *world, uint32_t alert, enum alert_state state)
 {
@@ -139,7 +142,7 @@ static uint64_t since(const struct world *world, uint32_t alert, enum alert_stat
     return since_ns;
 }
 
-/* A division by 0 gives infinity, which is cut to the largest number. */
+/* A division by 0 gives infinity, so the value is clamped. */
 bool alert_compares(const struct world *world, uint32_t alert, int64_t *thousandths)
 {
     const double most = 1e18;
@@ -177,7 +180,7 @@ uint32_t monitor_alerts(struct world *world, struct alert_view *alerts, uint32_t
     return count;
 }
 
-/* By its state; of equal ones that which has called before. */
+/* Ranks an alert by its state. Among equal states, one that has already paged ranks higher. */
 static unsigned urgency(const struct world *world, uint32_t id)
 {
     return 2 * (unsigned)alert_state_of(world, id) + (alert_of(world, id)->pages != 0);

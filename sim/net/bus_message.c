@@ -1,4 +1,4 @@
-/* Messages for a room that a bus takes to several servers: who of the room has got them. */
+/* Tracks which room members have received a chat message that a bus delivers to several servers. */
 #include "sim/net/bus_message.h"
 
 static uint64_t bus_message_bytes(uint32_t words)
@@ -55,8 +55,8 @@ bool bus_message_said(const struct world *world, ref post, struct string *channe
     return true;
 }
 
-/* Those who got nothing were not there, or are at a server that no copy went to, or something on
- * the way failed. */
+/* Counts the members who received nothing. Each was either disconnected, on a server that got no
+ * copy, or affected by a failure in transit. */
 static void bus_message_close(struct world *world, ref post)
 {
     struct bus_message *p = bus_message_at(world, post);

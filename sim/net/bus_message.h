@@ -1,18 +1,19 @@
 /*
- * A message for a room that goes by way of a bus: to several servers, each of which has some of the
- * room.
+ * A chat message that travels over a message bus to several servers, each of which holds some of
+ * the room's members. The code calls it a post.
  *
- * All its copies, in kernels, brokers and servers, share one record, and it ends with the last of
- * them.  Who of the room got nothing by then has missed it.  So the ledger of deliveries counts
- * each of the room once, on however many ways the message comes.
+ * All copies of the message, in kernels, brokers and servers, share one reference-counted record.
+ * When the last copy is dropped, the members who have not received it count as having missed it.
+ * The delivery ledger therefore counts each member once, however many paths the message takes.
  *
- * A store also keeps messages for replicas that may come back.  That holds up no sum; when one does
- * come back, those who had missed the message are under way again.
+ * Redis also retains messages for replicas that may reconnect. That does not delay the accounting,
+ * but if a replica does reconnect, the missed deliveries count as in transit again.
  *
- * The words that an app publishes go the same ways as a post of no room: nobody counts who gets
- * them.
+ * A message that a real app publishes takes the same paths without a room, and its recipients are
+ * not counted.
  *
- * A message carries its post as a payload (sim/net/payload.h), which is shared, not copied.
+ * A network message carries its post as a payload (sim/net/payload.h), which is shared rather than
+ * copied.
  */
 #ifndef SIM_NET_BUS_MESSAGE_H
 #define SIM_NET_BUS_MESSAGE_H
@@ -20,26 +21,26 @@
 #include "sim/net/deliveries.h"
 #include "sim/net/redis_string.h"
 
-/* struct message.payload_bytes of one that carries a post. */
+/* The payload_bytes of a struct message that carries a post. */
 #define PAYLOAD_POST UINT32_MAX
 
 struct bus_message {
     uint32_t copies, kept;
-    uint32_t left;     /* of the room, that got nothing yet */
-    uint32_t audience; /* ws_client_key of the client whose numbers the room's are */
-    uint32_t body;     /* bytes of what is said */
-    struct ws_who who; /* said it */
+    uint32_t left;     /* room members who have not received it yet */
+    uint32_t audience; /* ws_client_key of the client that numbers the room's members */
+    uint32_t body;     /* size of the message text */
+    struct ws_who who; /* the sender */
     struct ws_room room;
     uint64_t number, sent_ns;
-    uint32_t why;    /* enum missed and 1: a copy came to nothing; 0: none did */
-    uint32_t words;  /* u64 that follow: a bit for each of the room that got it */
-    uint32_t away;   /* counted as missed when the last copy ended: for MISSED_AWAY, ... */
-    uint32_t others; /* ... and for another cause */
-    uint32_t other;  /* that one */
-    uint32_t said;   /* bytes of a channel and words that follow instead, packed; 0: of a room */
+    uint32_t why;    /* enum missed + 1 for the first copy that failed, or 0 */
+    uint32_t words;  /* trailing uint64_t words, with one bit per member who has received it */
+    uint32_t away;   /* members counted as MISSED_AWAY when the last copy ended */
+    uint32_t others; /* members counted as missed for another cause */
+    uint32_t other;  /* that cause */
+    uint32_t said; /* size of a packed channel and text that follow instead; 0 for a room message */
     uint32_t absent; /* Recipients without a connection when the first server wrote to the room. */
     uint32_t first_server;
-    uint32_t shard; /* 1: by SPUBLISH */
+    uint32_t shard; /* 1 if published with SPUBLISH */
 };
 
 static inline struct bus_message *bus_message_at(const struct world *world, ref post)
@@ -47,22 +48,23 @@ static inline struct bus_message *bus_message_at(const struct world *world, ref 
     return (struct bus_message *)arena_at(&world->region, post);
 }
 
-/* Takes its numbers from *post; the caller has the first copy.  0: the region is full. */
+/* Creates a record from the fields of *post, with one copy held by the caller. Returns 0 if the
+ * region is full. */
 ref bus_message_new(struct world *world, const struct bus_message *post);
-/* What an app says in a channel. */
+/* Creates a record for a message that an app publishes to a channel. */
 ref bus_message_new_said(struct world *world, struct string channel, struct string words);
-/* False: it is of a room, as simulated servers say it. */
+/* Returns an app's channel and text, or false if this is a room message from a simulated server. */
 bool bus_message_said(const struct world *world, ref post, struct string *channel,
                       struct string *words);
-/* One copy more, and one less. */
+/* These add and drop a copy. */
 void bus_message_hold(struct world *world, ref post);
 void bus_message_drop(struct world *world, ref post);
 
-/* It is kept for later, and is not any more. */
+/* These retain and release the record for later use, without counting it as in transit. */
 void bus_message_keep(struct world *world, ref post);
 void bus_message_leave(struct world *world, ref post);
 
-/* The message carries it from now on; whoever sends the message sends a copy. */
+/* Attaches the post to a message. Each send of that message adds a copy. */
 static inline void bus_message_carry(struct message *message, ref post)
 {
     message->payload = post;
@@ -80,10 +82,10 @@ static inline bool bus_message_has_reached(const struct world *world, ref post, 
     uint32_t i = number - p->room.first;
     return (bits[i / 64] >> i % 64 & 1) != 0;
 }
-/* Is written to the connection with this number of the room.  True: the first time, which is the
- * delivery that counts. */
+/* Records that the post is written to the room member with this number. Returns true the first
+ * time, which is the delivery that counts. */
 bool bus_message_reaches(struct world *world, ref post, uint32_t number);
-/* A copy came to nothing: who misses the message misses it for this, unless one did before. */
+/* Records why a copy failed. The first recorded cause is used for members who miss the message. */
 static inline void bus_message_fails(struct world *world, ref post, enum missed why)
 {
     if (post != 0 && bus_message_at(world, post)->why == 0)

@@ -1,4 +1,4 @@
-/* Opening connections: by name, or by asking those who know the target. */
+/* Opens connections, either by name or by first querying discovery nodes. */
 #include "sim/net/connector.h"
 
 #include "sim/net/dns.h"
@@ -19,13 +19,13 @@ uint32_t connector_connect(struct world *world, uint32_t component, uint32_t to)
 static void connector_go(struct world *world, const struct connecting *by, struct connector *c,
                          uint32_t to)
 {
-    c->to = component_is_process(world, to) ? to : 0; /* it may have been removed */
+    c->to = component_is_process(world, to) ? to : 0; /* It may have been removed. */
     c->socket = c->to != 0 ? by->open(world, by->component, to) : 0;
     if (c->socket != 0)
         socket_set_cookie(world, c->socket, by->component, by->cookie);
 }
 
-/* --- those who know --------------------------------------------------------------------------- */
+/* --- Discovery -------------------------------------------------------------------------------- */
 
 uint32_t names_count(const char *names)
 {
@@ -45,7 +45,7 @@ uint32_t component_named(const struct world *world, const char *names, uint32_t 
     return 0;
 }
 
-/* Turns go round and round. */
+/* The position wraps around. */
 static uint32_t component_at_turn(const struct world *world, const char *names, uint32_t turn)
 {
     uint32_t count = names_count(names);
@@ -58,7 +58,7 @@ static void connector_ask(struct world *world, const struct connecting *by, stru
     connector_go(world, by, c, component_at_turn(world, by->via, c->turn));
 }
 
-/* When many find the same one silent, its turn is over once. */
+/* If several connections find the same node unresponsive, the position advances only once. */
 void connector_silent(const struct connector *c, struct discovery *route)
 {
     route->turn += c->asks != 0 && route->turn == c->turn;
@@ -101,7 +101,7 @@ bool connector_asking(struct world *world, const struct connecting *by, struct c
     return true;
 }
 
-/* --- all -------------------------------------------------------------------------------------- */
+/* --- Opening and redirecting ------------------------------------------------------------------ */
 
 void connector_open(struct world *world, const struct connecting *by, struct connector *c)
 {

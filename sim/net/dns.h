@@ -1,6 +1,6 @@
 /*
- * The DNS name of an endpoint.  A caller resolves it when it opens a connection and caches the
- * answer for `ttl`, so an open connection never follows the record.
+ * The DNS name of an endpoint. A caller resolves it when it opens a connection and caches the
+ * answer for `ttl`, so an open connection never follows a change of the record.
  *
  * Lookups take no time and never fail, even while the endpoint's own process is down.
  */
@@ -24,7 +24,8 @@ struct dns_record {
     struct vector callers; /* uint32_t by socket: the process that opened it by this name, or 0. */
 };
 
-/* The name and the component in the record now; 0 if that component was removed. */
+/* These return the name and the component that the record points to now. The component is 0 if
+ * it was removed. */
 const char *dns_target_name(const struct world *world, uint32_t endpoint);
 uint32_t dns_target(const struct world *world, uint32_t endpoint);
 

@@ -1,4 +1,7 @@
-/* Ports at which apps outside reach parts.  See external_ports.h. */
+/*
+ * Maps simulated components to the ports through which external apps reach them. See
+ * external_ports.h.
+ */
 #include "sim/net/external_ports.h"
 
 #include <string.h>

@@ -1,23 +1,26 @@
 /*
- * Ports of the computer that the lab runs on, at which apps outside of the world reach its parts.
+ * The ports on the real host through which external apps reach simulated components.
  *
- * An app that is told an address (ROLE, a Sentinel's answer, MOVED) gets 127.0.0.1 and this port:
- * the part's own address is nowhere but in the world.
+ * When a reply contains an address (ROLE, a Sentinel's reply, MOVED), the app gets 127.0.0.1 and
+ * this port, because the component's own address exists only in the simulation.
  */
 #ifndef SIM_NET_EXTERNAL_PORTS_H
 #define SIM_NET_EXTERNAL_PORTS_H
 
 #include "sim/engine/world.h"
 
-uint16_t external_ports_port(const struct world *world, uint32_t component); /* 0: none */
-/* Its address as an app is told it; where no port is open for it, the part's own. */
+uint16_t external_ports_port(const struct world *world, uint32_t component); /* 0 if it has none */
+/* Appends the IP address that an app is given for the component, which is its simulated address
+ * if no port is open for it. */
 void external_ports_ip_add(struct text *text, const struct world *world, uint32_t component);
 void external_ports_put(struct world *world, uint32_t component, uint16_t port);
-uint32_t external_ports_component(const struct world *world, uint16_t port); /* 0: nobody has it */
+/* 0 if the port is unused */
+uint32_t external_ports_component(const struct world *world, uint16_t port);
 
-/* An app sent this part a command that Redis has and the lab has not. */
+/* Records that an app sent this component a Redis command that the simulator does not implement. */
 void external_ports_miss(struct world *world, uint32_t component, const char *name);
-/* The first few of these, each once: "FUNCTION, ACL"; "" none. */
+/* Returns the first few such commands without duplicates, as in "FUNCTION, ACL", or "" if there
+ * are none. */
 const char *external_ports_missed(const struct world *world, uint32_t component);
 
 #endif

@@ -1,4 +1,4 @@
-/* Lines of an app's log about requests that failed. */
+/* Formats an app's log lines for failed requests. */
 #include "sim/net/failure.h"
 
 #include "sim/net/http.h"
@@ -17,7 +17,7 @@ static void connect_add(const struct world *world, const struct connector *on, s
     static const struct {
         uint32_t number;
         const char *words;
-    } errors[] = {[TCP_FINE] = {0, NULL}, /* given up in silence */
+    } errors[] = {[TCP_FINE] = {0, NULL}, /* abandoned without a response */
                   [TCP_REFUSED] = {111, "Connection refused"},
                   [TCP_TIMED_OUT] = {110, "Connection timed out"},
                   [TCP_RESET_BY_PEER] = {104, "Connection reset by peer"},

@@ -1,17 +1,17 @@
 /*
- * What an app writes to its log when a request to another process comes to nothing: the words of
- * the system, of Redis and of HTTP, in the layout of redis-py and requests.
+ * Logs a failed request to another process as an app would, with the error texts of the OS, Redis
+ * and HTTP in the format of redis-py and requests.
  */
 #ifndef SIM_NET_FAILURE_H
 #define SIM_NET_FAILURE_H
 
 #include "sim/net/connector.h"
 
-/* Why is REFUSED_CONNECT while the connection was made; answer: the error, NULL when none came.
- * Called before the socket is let go, since it says more. */
+/* `why` is REFUSED_CONNECT if connecting failed. `answer` is the error response, or NULL if
+ * there was none. Call this before releasing the socket, which holds the details of the failure. */
 void failure_log(struct world *world, uint32_t id, const struct connector *on, enum refusal why,
                  const struct message *answer);
-/* It waited for one of the connections that the app may have. */
+/* Logs that the request failed while waiting for a pooled connection. */
 void failure_log_pool(struct world *world, uint32_t id);
 
 #endif

@@ -1,4 +1,4 @@
-/* What HTTP's messages are called, and how those of HTTP/1 stand on the wire. */
+/* Defines the display names of HTTP messages and the wire format of HTTP/1. */
 #include <string.h>
 
 #include "sim/net/http.h"
@@ -34,7 +34,7 @@ uint16_t http_path_flags(const char *path)
     return aggregate ? HTTP_FLAG_HEALTH | HTTP_FLAG_ACTUATOR : HTTP_FLAG_HEALTH;
 }
 
-/* A larger request has a longer path. */
+/* The path is padded to give the request its size. */
 static void request_spell(struct spelling *to, const struct message *message, const char *wire)
 {
     struct text *head = &to->head;
@@ -75,7 +75,7 @@ static const char *reason_words(uint64_t status)
     }
 }
 
-/* As many bytes as the server's head has: its last header is as long as need be. */
+/* The last header is padded to give the headers the size that the server sent. */
 static void response_spell(struct spelling *to, const struct message *message, const char *wire)
 {
     struct text *head = &to->head;

@@ -1,10 +1,9 @@
-/* What a connection listens to.  See listen.h. */
+/* Manages a connection's Pub/Sub subscriptions and builds the messages that it receives. */
 #include "sim/net/listen.h"
 
 #include <string.h>
 
-/* --- names --------------------------------------------------------------------------------------
- */
+/* --- Subscription lists ----------------------------------------------------------------------- */
 
 struct string subscription_name(const struct region *region, const struct vector *list, uint32_t i)
 {
@@ -51,10 +50,9 @@ void listening_end(struct region *region, struct listening *to)
         name_remove(region, &to->patterns, to->patterns.count - 1);
 }
 
-/* --- SUBSCRIBE and its like ---------------------------------------------------------------------
- */
+/* --- SUBSCRIBE and related commands ----------------------------------------------------------- */
 
-/* What was done, the name, how many are left. */
+/* Replies with the action, the name and the number of remaining subscriptions. */
 static void tell_change(struct reply *reply, const struct listening *to, const char *what,
                         const struct string *name)
 {
@@ -67,7 +65,7 @@ static void tell_change(struct reply *reply, const struct listening *to, const c
     reply_integer(reply, listening_count(to));
 }
 
-/* The last name stands in the answer before it is given back. */
+/* Unsubscribes from everything. Each name is copied into the reply before it is freed. */
 static void end_all(struct reply *reply, struct listening *to, struct vector *list,
                     const char *what)
 {
@@ -109,8 +107,7 @@ void listening_change(struct reply *reply, struct listening *to, const struct st
     }
 }
 
-/* --- a message ----------------------------------------------------------------------------------
- */
+/* --- Message delivery ------------------------------------------------------------------------- */
 
 bool listening_hears(struct reply *reply, const struct listening *to, uint32_t by,
                      struct string channel, struct string words)

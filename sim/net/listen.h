@@ -1,13 +1,13 @@
 /*
- * Channels and patterns of Pub/Sub that an app's connection listens to, and how it hears of them:
- * at a store, or at a Sentinel (pubsub.c of Redis 7.0).
+ * The Pub/Sub channels and patterns that an app's connection subscribes to on Redis or a Sentinel,
+ * and the messages that it receives (pubsub.c of Redis 7.0).
  */
 #ifndef SIM_NET_LISTEN_H
 #define SIM_NET_LISTEN_H
 
 #include "sim/net/reply.h"
 
-/* In the order in which it began to listen. */
+/* Subscriptions are kept in the order in which they were made. */
 struct listening {
     struct vector channels; /* struct subscription */
     struct vector patterns;
@@ -23,18 +23,19 @@ static inline uint32_t listening_count(const struct listening *to)
 }
 void listening_end(struct region *region, struct listening *to);
 
-/* SUBSCRIBE, UNSUBSCRIBE, PSUBSCRIBE and PUNSUBSCRIBE: does it, and answers once for each name.
- * SSUBSCRIBE and SUNSUBSCRIBE, too, with a `to` of their own. */
+/* Executes SUBSCRIBE, UNSUBSCRIBE, PSUBSCRIBE or PUNSUBSCRIBE, and replies once for each name.
+ * SSUBSCRIBE and SUNSUBSCRIBE also use this, with a separate `to`. */
 void listening_change(struct reply *reply, struct listening *to, const struct string *words,
                       uint32_t count);
 
 struct string subscription_name(const struct region *region, const struct vector *list, uint32_t i);
-/* UINT32_MAX: it is not in the list. */
+/* Returns UINT32_MAX if the name is not in the list. */
 uint32_t subscription_find(const struct region *region, const struct vector *list,
                            struct string name);
 
-/* What it hears when something is said in a channel: 0 is by the channel itself, the others are its
- * patterns.  False: not by this one. */
+/* Builds the message that a subscriber receives for a publish to `channel`. `by` is 0 for the
+ * channel subscription, and higher values select its patterns. Returns false if that
+ * subscription does not match. */
 bool listening_hears(struct reply *reply, const struct listening *to, uint32_t by,
                      struct string channel, struct string words);
 

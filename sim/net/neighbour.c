@@ -1,10 +1,9 @@
 /*
- * Neighbours: what a kernel knows of the address of another machine in its subnet.  See
- * neighbour.h.
+ * Models the ARP cache. See neighbour.h.
  *
- * Linux net/core/neighbour.c: an address that somebody used lately is believed for half a minute or
- * so.  Then packets still go to it, but it is asked for, and once nobody answers the next packet
- * has to wait for an address.
+ * As in Linux's net/core/neighbour.c, a recently confirmed address is trusted for about 30 seconds.
+ * After that, packets are still sent while the address is probed. If the probes go unanswered, the
+ * next packet has to wait for address resolution.
  */
 #include "sim/net/neighbour.h"
 
@@ -17,11 +16,11 @@
 #define PROBE_NS     (3 * SECOND_NS)     /* ucast_solicit times retrans_time_ms */
 #define REACHABLE_NS (30ull * SECOND_NS) /* base_reachable_time_ms */
 
-/* struct way, `neighbour` */
+/* The values of `neighbour` in struct way. */
 enum neighbour_state {
-    NEIGHBOUR_HEARD,     /* or never spoken to: came_ns of the way back tells */
-    NEIGHBOUR_SUSPECTED, /* DELAY and PROBE: packets go on while it is asked */
-    NEIGHBOUR_ASKED      /* INCOMPLETE: packets wait */
+    NEIGHBOUR_HEARD, /* Confirmed or never contacted, depending on came_ns of the reverse path. */
+    NEIGHBOUR_SUSPECTED, /* DELAY and PROBE: packets are sent while it is probed. */
+    NEIGHBOUR_ASKED      /* INCOMPLETE: packets wait. */
 };
 
 /* If neither machine names a subnet, machines of one zone share one. */
@@ -37,7 +36,7 @@ static bool same_subnet(const struct world *world, uint32_t from, uint32_t to, b
     return strcmp(here, there) == 0;
 }
 
-/* A cut between machines that name no subnet is a firewall's: it lets ARP through. */
+/* A cut between machines that name no subnet models a firewall, which lets ARP through. */
 bool neighbour_would_be_silent(const struct world *world, uint32_t from, uint32_t to, bool cut)
 {
     bool dark = !component_at(world, to)->up;
@@ -52,8 +51,8 @@ bool neighbour_is_silent(const struct world *world, uint32_t index, uint32_t bac
                                      way->cut != 0 || way_at(world, back)->cut != 0);
 }
 
-/* Linux neigh_rand_reach_time: half the base to three halves of it, so that not all machines ask at
- * once. */
+/* Like Linux's neigh_rand_reach_time, returns 0.5 to 1.5 times the base, so that machines do not
+ * all probe at once. */
 static uint64_t reachable_ns(const struct world *world, uint32_t machine)
 {
     struct stream stream = stream_of(world->seed, component_at(world, machine)->name, "neighbour");

@@ -1,4 +1,4 @@
-/* Payloads of messages: who has them, and that none is forgotten. */
+/* Tracks the ownership of message payloads and checks for leaks. */
 #include "sim/net/payload.h"
 
 #include <string.h>
@@ -7,7 +7,7 @@
 #include "sim/net/quic/quic_state.h"
 #include "sim/net/tcp/tcp_state.h"
 
-/* In world->in_hand. */
+/* A temporary payload, as listed in world->in_hand. */
 struct in_hand {
     ref at;
     uint32_t bytes;
@@ -99,7 +99,7 @@ void payloads_settle(struct world *world)
     world->in_hand.count = 0;
 }
 
-/* --- none is forgotten ------------------------------------------------------------------------ */
+/* --- The leak check --------------------------------------------------------------------------- */
 
 static uint64_t payloads_on_the_way(const struct world *world)
 {

@@ -1,4 +1,4 @@
-/* Finding a protocol's table, and what it says of a message. */
+/* Looks up protocol tables, and uses them to describe and serialize messages. */
 #include "sim/net/protocol.h"
 
 #include <string.h>

@@ -1,16 +1,16 @@
-/* Words of any bytes.  See redis_string.h. */
+/* Packs, compares and matches binary-safe strings. See redis_string.h. */
 #include "sim/net/redis_string.h"
 
 #include <string.h>
 
-#define MORE 0x80u /* another byte of the length follows */
+#define MORE 0x80u /* Another byte of the length follows. */
 
 struct string string_of(const char *words)
 {
     return (struct string){words, (uint32_t)strlen(words)};
 }
 
-/* --- packed ----------------------------------------------------------------------------------- */
+/* --- Packing ---------------------------------------------------------------------------------- */
 
 uint32_t string_packed_bytes(uint32_t bytes)
 {
@@ -78,7 +78,7 @@ uint32_t strings_unpack(const char *at, uint32_t bytes, struct string *words, ui
     return count;
 }
 
-/* --- compared --------------------------------------------------------------------------------- */
+/* --- Comparing -------------------------------------------------------------------------------- */
 
 static char lower(char c)
 {
@@ -125,9 +125,10 @@ bool string_number(struct string word, int64_t *number)
     return true;
 }
 
-/* --- patterns --------------------------------------------------------------------------------- */
+/* --- Glob patterns ---------------------------------------------------------------------------- */
 
-/* [a-c], [^x]: does it have the letter?  *pattern goes to its end, the ], or to `end`. */
+/* Returns whether a class such as [a-c] or [^x] matches `c`. Advances *pattern to the closing ],
+ * or to `end`. */
 static bool class_has(const char **pattern, const char *end, char c)
 {
     const char *p = *pattern + 1;
@@ -147,11 +148,11 @@ static bool class_has(const char **pattern, const char *end, char c)
     return has != not ;
 }
 
-/* stringmatchlen gives up on patterns that are made to take long. */
+/* stringmatchlen gives up on patterns that are crafted to be slow. */
 #define STARS_MOST 1000u
 
-/* What stands between two stars fits where it fits first: there is nothing to try again but the
- * last star. */
+/* The text between two stars is matched at its earliest position, so only the last star needs
+ * backtracking. */
 bool string_matches(struct string pattern, struct string word)
 {
     const char *p = pattern.at, *p_end = p + pattern.bytes, *w = word.at, *w_end = w + word.bytes;

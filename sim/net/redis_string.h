@@ -1,9 +1,9 @@
 /*
- * Words of any bytes: what a client's command is made of, and what a log keeps of it.
+ * Binary-safe strings, as used for the arguments of Redis commands and in the logs that store them.
  *
- * Packed, they stand one after the other: the length (seven bits a byte, the lowest first), the
- * bytes, and a NUL that does not count.  So a word can be read as a string, too, where only text is
- * expected.
+ * In packed form, strings follow one another. Each has a varint length (seven bits per byte, least
+ * significant first), its bytes, and a NUL that is not counted. The NUL lets a string also be read
+ * as a C string where only text is expected.
  */
 #ifndef SIM_NET_REDIS_STRING_H
 #define SIM_NET_REDIS_STRING_H
@@ -12,34 +12,37 @@
 #include <stdint.h>
 
 struct string {
-    const char *at; /* closed by a NUL */
+    const char *at; /* NUL-terminated */
     uint32_t bytes;
 };
 
-/* A string as a word. */
+/* Wraps a C string. */
 struct string string_of(const char *words);
 
 uint32_t string_packed_bytes(uint32_t bytes);
-/* Packs one, and returns where the next begins. */
+/* Packs one string and returns the address after it. */
 char *string_pack(char *to, struct string word);
-/* Only the length, where the bytes come in pieces: they and a NUL are still to be written. */
+/* Packs only the length, for a string that arrives in pieces. The caller writes the bytes and
+ * the NUL. */
 char *string_pack_length(char *to, uint32_t bytes);
-/* The same of several. */
+/* The same operations for an array of strings. */
 uint32_t strings_packed_bytes(const struct string *words, uint32_t count);
 void strings_pack(char *to, const struct string *words, uint32_t count);
-/* Reads the next one and goes behind it; false at `end`. */
+/* Reads the next packed string and advances *at. Returns false at `end`. */
 bool string_next(const char **at, const char *end, struct string *word);
-/* So many words into `words`, at most `room`; returns how many there are. */
+/* Unpacks up to `room` strings into `words`, and returns the total number present. */
 uint32_t strings_unpack(const char *at, uint32_t bytes, struct string *words, uint32_t room);
 
-/* As Redis compares names of commands and options: A-Z are a-z. */
+/* Compares without regard to ASCII case, as Redis does for command and option names. */
 bool string_is(struct string word, const char *name);
 bool string_equals(struct string word, struct string other);
-/* Bytes before each other as memcmp says; a shorter one first. */
+/* Orders strings like memcmp, with a prefix before any longer string. */
 int string_compare(struct string word, struct string other);
-/* string2ll: no sign but -, no zero before other digits, nothing else. */
+/* Parses an integer like Redis's string2ll: an optional minus sign and digits, without leading
+ * zeros. */
 bool string_number(struct string word, int64_t *number);
-/* The pattern of KEYS and PSUBSCRIBE: * ? [a-c] [^x] \x (stringmatchlen of Redis 7.0). */
+/* Matches the glob patterns of KEYS and PSUBSCRIBE: * ? [a-c] [^x] \x (stringmatchlen of Redis
+ * 7.0). */
 bool string_matches(struct string pattern, struct string word);
 
 #endif

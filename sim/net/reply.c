@@ -1,4 +1,4 @@
-/* Answers in RESP.  See reply.h. */
+/* Encodes Redis replies in RESP. See reply.h. */
 #include "sim/net/reply.h"
 
 #include <string.h>
@@ -6,7 +6,7 @@
 #define FIRST_BYTES  64u
 #define NUMBER_BYTES 24u
 
-/* Room for so many bytes more; NULL: the region is full. */
+/* Extends the reply by `bytes` and returns the new space, or NULL if the region is full. */
 static char *room(struct reply *reply, uint32_t bytes)
 {
     struct region *region = &reply->world->region;
@@ -40,7 +40,7 @@ void reply_raw(struct reply *reply, const char *at, uint32_t bytes)
         memcpy(to, at, bytes);
 }
 
-/* Digits with a sign; returns how many letters. */
+/* Writes a signed decimal number and returns its length. */
 static uint32_t digits_write(char *to, int64_t number)
 {
     char digits[NUMBER_BYTES];
@@ -56,7 +56,7 @@ static uint32_t digits_write(char *to, int64_t number)
     return bytes;
 }
 
-/* A sign, a number and the end of the line. */
+/* Writes a type character, a number and CRLF. */
 static uint32_t head_write(char *to, char sign, int64_t number)
 {
     to[0] = sign;
@@ -84,7 +84,7 @@ static void line_add(struct reply *reply, char sign, const char *words, uint32_t
     *to = '\n';
 }
 
-/* --- single values ---------------------------------------------------------------------------- */
+/* --- Scalar values ---------------------------------------------------------------------------- */
 
 void reply_status(struct reply *reply, const char *words)
 {
@@ -104,7 +104,8 @@ void reply_error_of(struct reply *reply, const char *template, struct string a, 
         bool argument = c[0] == '{' && (c[1] == '0' || c[1] == '1') && c[2] == '}';
         struct string word = argument ? (c[1] == '0' ? a : b) : (struct string){c, 1};
         const char *nul = word.bytes == 0 ? NULL : memchr(word.at, '\0', word.bytes);
-        word.bytes = nul == NULL ? word.bytes : (uint32_t)(nul - word.at); /* as %s ends there */
+        /* Stop at a NUL, as %s does. */
+        word.bytes = nul == NULL ? word.bytes : (uint32_t)(nul - word.at);
         reply_raw(reply, word.at, word.bytes);
         c += argument ? 2 : 0;
     }
@@ -115,7 +116,7 @@ void reply_error_of(struct reply *reply, const char *template, struct string a, 
     reply_raw(reply, "\r\n", 2);
 }
 
-/* So much of a word is shown, up to a NUL. */
+/* Appends at most `max_bytes` of a string, stopping at a NUL. */
 static void shown_add(struct text *text, struct string word, size_t most)
 {
     for (uint32_t i = 0; i < word.bytes && i < most && word.at[i] != '\0'; i++)
@@ -208,7 +209,7 @@ void reply_verbatim(struct reply *reply, struct string words)
     reply_raw(reply, "\r\n", 2);
 }
 
-/* --- of many ---------------------------------------------------------------------------------- */
+/* --- Aggregates ------------------------------------------------------------------------------- */
 
 void reply_array(struct reply *reply, uint32_t count)
 {
@@ -236,7 +237,7 @@ uint32_t reply_array_begin(struct reply *reply)
     return reply->used;
 }
 
-/* What was added since moves behind its head. */
+/* Inserts a header before everything that was added since `begun`. */
 static void head_insert(struct reply *reply, uint32_t begun, const char *line, uint32_t bytes)
 {
     uint32_t moved = reply->used - begun;

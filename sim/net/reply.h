@@ -1,7 +1,7 @@
 /*
- * Answers in RESP, the protocol of Redis: built up value by value, in version 2 or 3.
+ * Builds Redis replies value by value, in RESP2 or RESP3.
  *
- * A connection gets the bytes as they are; `tell` shows them as redis-cli prints them.
+ * A connection receives the bytes unchanged, and the `tell` command formats them as redis-cli does.
  */
 #ifndef SIM_NET_REPLY_H
 #define SIM_NET_REPLY_H
@@ -9,7 +9,7 @@
 #include "sim/engine/world.h"
 #include "sim/net/redis_string.h"
 
-/* Stands in the region: give it back with reply_release when its bytes were taken. */
+/* The buffer is allocated in the region. Free it with reply_release after consuming its bytes. */
 struct reply {
     struct world *world;
     ref at;
@@ -24,39 +24,45 @@ static inline const char *reply_bytes(const struct reply *reply)
 }
 
 void reply_status(struct reply *reply, const char *words); /* +OK */
-void reply_error(struct reply *reply, const char *words);  /* -ERR ...; line ends become blanks */
-/* The same from a template: {0} stands for `a`, {1} for `b`. */
+/* -ERR ..., with line breaks replaced by spaces */
+void reply_error(struct reply *reply, const char *words);
+/* Builds an error from a template, in which {0} is `a` and {1} is `b`. */
 void reply_error_of(struct reply *reply, const char *template, struct string a, struct string b);
 /* "ERR unknown command 'FOO', with args beginning with: 'a' " */
 void reply_unknown(struct reply *reply, const struct string *words, uint32_t count);
-/* The version that HELLO asks for; false: it is not 2 or 3, and the answer says so. */
+/* Parses the protocol version of HELLO. If it is not 2 or 3, adds an error reply and returns
+ * false. */
 bool reply_version(struct reply *reply, struct string word, int64_t *version);
 void reply_integer(struct reply *reply, int64_t number);
-void reply_word(struct reply *reply, struct string word);    /* $5 */
-void reply_words(struct reply *reply, const char *words);    /* the same, of a string */
-void reply_number_word(struct reply *reply, int64_t number); /* a number as a word */
-void reply_nil(struct reply *reply);                         /* $-1; 3: _ */
-void reply_nil_array(struct reply *reply);                   /* *-1; 3: _ */
-/* Text for people, which redis-cli prints as it is: 3: =15 txt:... */
+void reply_word(struct reply *reply, struct string word);    /* a bulk string */
+void reply_words(struct reply *reply, const char *words);    /* a bulk string, from a C string */
+void reply_number_word(struct reply *reply, int64_t number); /* a number as a bulk string */
+void reply_nil(struct reply *reply);                         /* $-1, or _ in RESP3 */
+void reply_nil_array(struct reply *reply);                   /* *-1, or _ in RESP3 */
+/* A verbatim string, which redis-cli prints unchanged. In RESP3 it has the form =15 txt:... */
 void reply_verbatim(struct reply *reply, struct string words);
 
 void reply_array(struct reply *reply, uint32_t count);
-void reply_map(struct reply *reply, uint32_t pairs);  /* 2: an array of twice as many */
-void reply_set(struct reply *reply, uint32_t count);  /* 2: an array */
-void reply_push(struct reply *reply, uint32_t count); /* 2: an array: a message nobody asked for */
-/* An array whose length shows at its end: begin, add the elements, end. */
+void reply_map(struct reply *reply, uint32_t pairs); /* in RESP2, an array twice as long */
+void reply_set(struct reply *reply, uint32_t count); /* in RESP2, an array */
+/* an out-of-band message; in RESP2, an array */
+void reply_push(struct reply *reply, uint32_t count);
+/* Builds an array whose length is not known in advance. Call begin, add the elements, and call
+ * end. */
 uint32_t reply_array_begin(struct reply *reply);
 void reply_array_end(struct reply *reply, uint32_t begun, uint32_t count);
-/* Text for people that is longer than a buffer: begin, add its pieces by reply_raw, end. */
+/* Ends a verbatim string that was started with reply_array_begin and added in pieces with
+ * reply_raw. */
 void reply_verbatim_end(struct reply *reply, uint32_t begun);
 
-void reply_raw(struct reply *reply, const char *at, uint32_t bytes); /* RESP already */
+/* Appends bytes without encoding them. */
+void reply_raw(struct reply *reply, const char *at, uint32_t bytes);
 
 /* --- reply_format.c ------------------------------------------------------------------------------
  */
 
-/* As redis-cli --no-raw prints it, without the last end of line.  `plain`: words without quotes, as
- * it does for INFO. */
+/* Formats a reply as redis-cli --no-raw prints it, without the final newline. With `plain`,
+ * strings are not quoted, as for INFO. */
 void reply_show(struct text *text, const char *at, uint32_t bytes, bool plain);
 
 #endif

@@ -1,5 +1,5 @@
 /*
- * An answer as redis-cli 7.0.15 prints it on a terminal (cliFormatReplyTTY of redis-cli.c).
+ * Formats a reply as redis-cli 7.0.15 prints it on a terminal (cliFormatReplyTTY of redis-cli.c).
  */
 #include "sim/net/reply.h"
 
@@ -13,7 +13,7 @@ struct showing {
     bool plain;
 };
 
-/* A line's words, without its sign and its end. */
+/* Consumes the rest of a line and returns it without the CRLF. */
 static struct string line_next(struct showing *showing)
 {
     const char *from = showing->at, *c = from;
@@ -30,7 +30,7 @@ static int64_t number_next(struct showing *showing)
     return number;
 }
 
-/* sdscatrepr */
+/* Quotes a string like sdscatrepr. */
 static void quoted_add(struct text *text, struct string word)
 {
     static const char letters[] = "\n\r\t\a\b\"\\", names[] = "nrtab\"\\";
@@ -44,15 +44,15 @@ static void quoted_add(struct text *text, struct string word)
         } else if (c < ' ' || c == 127) {
             text_add(text, "\\x");
             text_add_hex(text, c, 2);
-        } else { /* of Korean letters redis-cli prints the bytes as \xea...: here people read them
-                  */
+            /* redis-cli escapes non-ASCII bytes as \xea..., but here Korean text stays readable. */
+        } else {
             text_add_char(text, (char)c);
         }
     }
     text_add_char(text, '"');
 }
 
-/* Lines as a terminal shows them: INFO ends its own by \r\n. */
+/* Appends text without carriage returns, because INFO ends its lines with CRLF. */
 static void lines_add(struct text *text, struct string word)
 {
     if (word.bytes > 0 && word.at[word.bytes - 1] == '\n')
@@ -75,7 +75,8 @@ static void word_show(struct showing *showing, uint32_t bytes)
 
 static void value_show(struct showing *showing, unsigned indent, unsigned depth);
 
-/* Each element behind its number; those of an array in an array stand below each other. */
+/* Prints each element after its number. The elements of a nested array are aligned with each
+ * other. */
 static void array_show(struct showing *showing, int64_t count, unsigned indent, unsigned depth)
 {
     unsigned width = 1;
@@ -121,7 +122,7 @@ static void value_show(struct showing *showing, unsigned indent, unsigned depth)
             word_show(showing, (uint32_t)bytes);
         break;
     }
-    default: /* *: `tell` speaks version 2 */
+    default: /* An array (*), because `tell` uses RESP2. */
         array_show(showing, number_next(showing), indent, depth);
         break;
     }
@@ -131,7 +132,7 @@ void reply_show(struct text *text, const char *at, uint32_t bytes, bool plain)
 {
     struct showing showing = {text, at, at + bytes, plain};
     value_show(&showing, 0, 0);
-    while (showing.at < showing.end) { /* SUBSCRIBE answers once for each channel */
+    while (showing.at < showing.end) { /* SUBSCRIBE replies once for each channel. */
         text_add_char(text, '\n');
         value_show(&showing, 0, 0);
     }

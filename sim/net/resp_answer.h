@@ -1,6 +1,6 @@
 /*
- * The bytes of a RESP_ANSWER.  Most are as short as "+OK" or ":17": they travel in the message
- * itself, since each hop takes, copies and frees a payload.
+ * Stores the bytes of a RESP_ANSWER. Most replies are as short as "+OK" or ":17" and are inlined in
+ * the message, because a payload would be allocated, copied and freed on every hop.
  */
 #ifndef SIM_NET_RESP_ANSWER_H
 #define SIM_NET_RESP_ANSWER_H
@@ -16,7 +16,7 @@ static inline bool resp_answer_is_short(const struct message *answer)
            answer->bytes <= sizeof answer->reply.unused;
 }
 
-/* Copies answer->bytes from `at`.  If the region is full, the answer has none. */
+/* Copies answer->bytes bytes from `at`. If the region is full, the reply has no content. */
 static inline void resp_answer_write(struct world *world, struct message *answer, const char *at)
 {
     void *to = resp_answer_is_short(answer) ? &answer->reply.unused
@@ -25,7 +25,8 @@ static inline void resp_answer_write(struct world *world, struct message *answer
         memcpy(to, at, answer->bytes);
 }
 
-/* As many as answer->bytes, valid as long as `answer` is; NULL: it has none. */
+/* Returns the reply's answer->bytes bytes, which are valid as long as `answer` is, or NULL if it
+ * has no content. */
 static inline const char *resp_answer_of(const struct world *world, const struct message *answer)
 {
     return answer->payload == 0 && resp_answer_is_short(answer)

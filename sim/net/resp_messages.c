@@ -1,13 +1,13 @@
 /*
- * What the messages of a store are called, and how they stand on the wire: RESP with clients, with
- * replicas, with Sentinels.  Texts are those of Redis 7.0.
+ * Defines the display names and wire format of Redis's messages, as exchanged with clients,
+ * replicas and Sentinels. The texts are those of Redis 7.0.
  */
 #include <string.h>
 
 #include "sim/net/protocol.h"
 #include "sim/net/resp.h"
 
-/* --- pieces of RESP --------------------------------------------------------------------------- */
+/* --- RESP building blocks --------------------------------------------------------------------- */
 
 static void bulk_add(struct text *text, const char *words, size_t bytes)
 {
@@ -18,7 +18,8 @@ static void bulk_add(struct text *text, const char *words, size_t bytes)
     text_add(text, "\r\n");
 }
 
-/* "$100\r\n" before a value that fills `bytes` with its head and its end. */
+/* Writes a bulk string header such as "$100" for a value that takes `bytes` in total, including
+ * the header and the final CRLF. */
 static void value_spell(struct spelling *to, uint32_t bytes)
 {
     uint32_t value = bytes;
@@ -31,7 +32,8 @@ static void value_spell(struct spelling *to, uint32_t bytes)
     to->tail = "\r\n";
 }
 
-/* An array of the words; what is left of its bytes is one more argument. */
+/* Writes the words of `wire` as an array. Any remaining bytes of the message become one more
+ * argument. */
 static void array_spell(struct spelling *to, const struct message *message, const char *wire)
 {
     char word[64], inner[256];
@@ -48,7 +50,7 @@ static void array_spell(struct spelling *to, const struct message *message, cons
         value_spell(to, message->bytes - (uint32_t)to->head.used);
 }
 
-/* A line of its own; blanks fill it. */
+/* Writes a single line, padded with spaces. */
 static void line_spell(struct spelling *to, const struct message *message, const char *wire)
 {
     (void)message;
@@ -57,7 +59,7 @@ static void line_spell(struct spelling *to, const struct message *message, const
     to->tail = "\r\n";
 }
 
-/* --- clients ---------------------------------------------------------------------------------- */
+/* --- Clients ---------------------------------------------------------------------------------- */
 
 static void key_words(struct text *text, const struct message *message)
 {
@@ -106,7 +108,8 @@ static void ok_spell(struct spelling *to, const struct message *message, const c
         value_spell(to, message->bytes);
 }
 
-/* Of WAIT and PUBLISH a number; of what Sentinel orders as many bytes as Redis says then. */
+/* WAIT and PUBLISH reply with an integer. The reply to a Sentinel's reconfiguration is a bulk
+ * string of the size that Redis sends. */
 static void count_spell(struct spelling *to, const struct message *message, const char *wire)
 {
     if (message->bytes != 3 + resp_digits(message->count.replicas)) {
@@ -190,9 +193,9 @@ static const struct message_row resp_rows[] = {
 const struct protocol resp_protocol = {PROTOCOL_RESP, true, sizeof resp_rows / sizeof resp_rows[0],
                                        resp_rows};
 
-/* --- replicas --------------------------------------------------------------------------------- */
+/* --- Replicas --------------------------------------------------------------------------------- */
 
-/* "$EOF:" and 40 letters, or the length. */
+/* Writes either "$EOF:" and a 40-character mark, or the snapshot's length. */
 static void snapshot_spell(struct spelling *to, const struct message *message, const char *wire)
 {
     to->tail = "\r\n";
@@ -236,7 +239,7 @@ const struct protocol replication_protocol = {PROTOCOL_REPLICATION, true,
 
 /* --- Sentinels -------------------------------------------------------------------------------- */
 
-/* All of INFO but the end of its line, which RESP_INFO_END is. */
+/* Writes the INFO reply except for its final CRLF, which is RESP_INFO_END. */
 static void info_spell(struct spelling *to, const struct message *message, const char *wire)
 {
     value_spell(to, message->bytes + 2);

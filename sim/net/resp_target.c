@@ -1,11 +1,11 @@
-/* Which targets of a call speak RESP. */
+/* Determines whether the target of a call uses Redis's protocol, RESP. */
 #include "sim/net/resp_target.h"
 
 #include "sim/engine/depend.h"
 #include "sim/engine/hot.h"
 #include "sim/ids.h"
 
-/* The configured backends decide while all of them are down. */
+/* While all backends are down, the configured list is used instead. */
 COLD static uint32_t first_configured_backend(const struct world *world, uint32_t id)
 {
     struct dependencies backends;

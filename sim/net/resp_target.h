@@ -1,4 +1,4 @@
-/* Which targets of a call speak RESP. */
+/* Determines whether the target of a call uses Redis's protocol, RESP. */
 #ifndef SIM_NET_RESP_TARGET_H
 #define SIM_NET_RESP_TARGET_H
 

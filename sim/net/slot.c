@@ -1,5 +1,5 @@
 /*
- * Hash slots: CRC16 with the polynomial 0x1021 and the start 0 (XMODEM), half a byte at a time.
+ * Computes hash slots with CRC16 (XMODEM: polynomial 0x1021, initial value 0), four bits at a time.
  */
 #include "sim/net/slot.h"
 

@@ -1,5 +1,6 @@
 /*
- * Hash slots of Redis Cluster: which of 16,384 a key falls into, and tables of who serves them.
+ * Maps keys to the 16,384 hash slots of Redis Cluster, and defines the slot ranges that nodes
+ * serve.
  */
 #ifndef SIM_NET_SLOT_H
 #define SIM_NET_SLOT_H
@@ -9,16 +10,16 @@
 
 #define SLOTS 16384u
 
-/* CRC16 of the key, or of what stands in its first braces when that is not empty, modulo 16384
- * (TRUTH redis.cluster-slots.1). */
+/* Returns the CRC16 of the key modulo 16384. If the key's first pair of braces is not empty,
+ * only that hash tag is hashed (TRUTH redis.cluster-slots.1). */
 uint32_t slot_of(const char *key, size_t bytes);
-/* Of k:NUMBER, which clients write. */
+/* Returns the slot of the key k:NUMBER, which simulated clients use. */
 uint32_t slot_of_number(uint64_t number);
 
-/* Slots in a row with one owner: what CLUSTER SLOTS answers is a list of them. */
+/* Consecutive slots with one owner. The reply to CLUSTER SLOTS is a list of these. */
 struct slot_range {
     uint16_t first, last;
-    uint32_t node; /* component */
+    uint32_t node; /* component ID */
 };
 
 #endif

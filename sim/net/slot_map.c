@@ -1,11 +1,11 @@
-/* Asking a cluster for its slots, and looking one up. */
+/* Fetches a Redis Cluster's slot map and looks up slots in it. */
 #include "sim/net/slot_map.h"
 
 #include "sim/engine/depend.h"
 #include "sim/net/payload.h"
 #include "sim/net/resp.h"
 
-#define AGAIN_NS (100 * MS_NS) /* a table is asked for so often at most */
+#define AGAIN_NS (100 * MS_NS) /* minimum interval between refreshes */
 
 static const struct slot_range *range_at(const struct world *world, const struct slot_map *map,
                                          uint32_t i)
@@ -13,7 +13,7 @@ static const struct slot_range *range_at(const struct world *world, const struct
     return (const struct slot_range *)vector_at(&world->region, &map->ranges, i);
 }
 
-/* --- looking up ------------------------------------------------------------------------------- */
+/* --- Lookups ---------------------------------------------------------------------------------- */
 
 static uint32_t slots_node(const struct world *world, const struct slot_map *map, uint32_t slot)
 {
@@ -31,7 +31,7 @@ static uint32_t slots_node(const struct world *world, const struct slot_map *map
     return 0;
 }
 
-/* The i-th of all nodes that serve slots; 0 at the end. */
+/* Returns the i-th distinct node that serves slots, or 0 at the end. */
 static uint32_t slots_node_at(const struct world *world, const struct slot_map *map, uint32_t i)
 {
     for (uint32_t row = 0; row < map->ranges.count; row++) {
@@ -71,7 +71,7 @@ bool slots_are_asked(const struct world *world, const char *via)
     return id != 0 && is_node(world, id);
 }
 
-/* --- asking ----------------------------------------------------------------------------------- */
+/* --- Refreshing ------------------------------------------------------------------------------- */
 
 static uint32_t nodes_count(const struct world *world, const struct slot_map *map)
 {
@@ -81,7 +81,7 @@ static uint32_t nodes_count(const struct world *world, const struct slot_map *ma
     return count;
 }
 
-/* The given names, then the nodes that it has heard of. */
+/* Returns the next node to query. The seed nodes come first, followed by the nodes in the map. */
 static uint32_t whose_turn(const struct world *world, const struct slot_map *map, const char *via)
 {
     uint32_t names = names_count(via), all = names + nodes_count(world, map);
@@ -90,7 +90,7 @@ static uint32_t whose_turn(const struct world *world, const struct slot_map *map
                          : component_named(world, via, turn);
 }
 
-/* Goes on to the next until one can be connected to. */
+/* Tries the nodes in turn until a connection attempt can be started. */
 static enum slot_news ask_next(struct world *world, struct slot_map *map,
                                const struct slot_asker *by)
 {
@@ -139,7 +139,7 @@ static enum slot_news slots_heard(struct world *world, struct slot_map *map,
         return SLOTS_AWAITED;
     const struct slot_range *ranges = payload_of(world, &answer);
     if (answer.type != RESP_SLOTS || ranges == NULL)
-        return slots_silent(world, map, by); /* it loads, or knows no slots */
+        return slots_silent(world, map, by); /* The node is loading or knows no slots. */
     vector_clear(&world->region, &map->ranges);
     for (uint32_t i = 0; i < answer.payload_bytes / sizeof *ranges; i++) {
         struct slot_range *row = vector_push(&world->region, &map->ranges, sizeof *row);
@@ -178,7 +178,7 @@ void slots_forget(struct world *world, struct slot_map *map)
     *map = (struct slot_map){0};
 }
 
-/* --- for who looks at the world --------------------------------------------------------------- */
+/* --- Read-only queries ------------------------------------------------------------------------ */
 
 bool slots_check_names(const struct world *world, const char *via, unsigned parameter,
                        struct error *error)

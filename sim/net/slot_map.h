@@ -1,8 +1,9 @@
 /*
- * What a client or a server knows of a cluster: which node serves which slots.
+ * A client's or server's cached map of which Redis Cluster node serves which slots.
  *
- * It asks any node for the table (CLUSTER SLOTS): at its first request, after a MOVED, after a node
- * did not answer or refused.  After no answer it asks another node first.
+ * The map is fetched from any node with CLUSTER SLOTS: on the first request, after a MOVED, and
+ * after a node refuses a connection or does not respond. If a node does not respond, another node
+ * is tried first next time.
  */
 #ifndef SIM_NET_SLOT_MAP_H
 #define SIM_NET_SLOT_MAP_H
@@ -11,15 +12,15 @@
 #include "sim/net/slot.h"
 
 struct slot_map {
-    struct vector ranges; /* struct slot_range, in the order of the slots */
-    uint32_t socket;      /* it asks on it; 0: it does not ask */
-    uint32_t turn;        /* whose turn it is among `via` and the known nodes */
-    uint32_t tried;       /* so many gave no answer */
+    struct vector ranges; /* struct slot_range, sorted by slot */
+    uint32_t socket;      /* the socket of the refresh in progress, or 0 */
+    uint32_t turn;        /* round-robin position among `via` and the known nodes */
+    uint32_t tried;       /* nodes that have failed during this refresh */
     uint32_t unused;
-    uint64_t asked_ns; /* when it began to ask */
+    uint64_t asked_ns; /* when the current attempt started */
 };
 
-/* Who asks: its component, the names that it was given, and how it connects. */
+/* The map's owner: its component, its seed nodes, and its function for connecting. */
 struct slot_asker {
     uint32_t component;
     const char *via;
@@ -29,37 +30,38 @@ struct slot_asker {
 
 enum slot_news {
     SLOTS_AWAITED,
-    SLOTS_HERE,   /* there is a new table */
-    SLOTS_NOBODY, /* none of all nodes answers */
+    SLOTS_HERE,   /* A new map has arrived. */
+    SLOTS_NOBODY, /* No node responded. */
 };
 
-/* Begins to ask, unless it does already or did a moment ago. */
+/* Starts a refresh, unless one is in progress or was started very recently. */
 enum slot_news slots_ask(struct world *world, struct slot_map *map, const struct slot_asker *by);
-/* What its socket tells. */
+/* Handles an event on the refresh socket. */
 enum slot_news slots_socket(struct world *world, struct slot_map *map, const struct slot_asker *by,
                             enum socket_event what);
-/* The node that is asked is silent: the next one. */
+/* Abandons the unresponsive node and tries the next one. */
 enum slot_news slots_silent(struct world *world, struct slot_map *map, const struct slot_asker *by);
-void slots_forget(struct world *world, struct slot_map *map); /* its process is gone */
+void slots_forget(struct world *world, struct slot_map *map); /* Called when the process exits. */
 
-/* The node to ask for a key: the one that serves its slot, else any, which refuses.  0: there is no
- * table yet. */
+/* Returns the node that serves the key's slot. If none does, returns the first node, which will
+ * reject the command. Returns 0 if there is no map yet. */
 uint32_t slots_node_of(const struct world *world, const struct slot_map *map, uint64_t key);
 uint32_t slots_node_of_slot(const struct world *world, const struct slot_map *map, uint32_t slot);
-/* MOVED answers that are followed in a row, as Jedis does. */
+/* The maximum number of consecutive MOVED redirects to follow, as in Jedis. */
 #define REDIRECTS_MOST 5u
 
-/* Do the names of a via= belong to nodes of a cluster? */
+/* Returns whether a via= list refers to Redis Cluster nodes, judging by its first name. */
 bool slots_are_asked(const struct world *world, const char *via);
-/* Each name is a store's; the error's word is `parameter`. */
+/* Checks that every name is a cluster node. An error's `word` is set to `parameter`. */
 bool slots_check_names(const struct world *world, const char *via, unsigned parameter,
                        struct error *error);
 
-/* --- for who looks at the world --------------------------------------------------------------- */
-/* The place i of the nodes that it knows, or was given; 0 at the end. */
+/* --- Read-only queries ------------------------------------------------------------------------ */
+/* Returns the i-th known node, or the i-th seed node if there is no map yet. Returns 0 at the
+ * end. */
 uint32_t slots_lead_to(const struct world *world, const struct slot_map *map, const char *via,
                        uint32_t i);
-/* Each node that serves slots is needed, or a replica of it. */
+/* Adds a dependency on each node that serves slots, which one of its replicas can also satisfy. */
 void slots_depend(const struct world *world, const struct slot_map *map, const char *via,
                   bool optional, struct dependencies *on);
 

@@ -1,10 +1,11 @@
 /*
- * What a program and its SQL database say to each other: one protocol in three dialects.
+ * The protocol between an application and its SQL database, in three dialects.
  *
- * A connection is opened by sql_login_begin and sql_login_step.  Then each question gets one
- * answer, in order: SQL_OK or SQL_ERROR.  A statement outside of a transaction commits by itself.
- * An error with SQL_FATAL may come at any time, and the database closes the connection behind it. A
- * statement whose connection is closed goes on: the database hears of that when it answers.
+ * A connection is opened with sql_login_begin and sql_login_step. Each request then gets one
+ * response, in order: SQL_OK or SQL_ERROR. A statement outside a transaction commits automatically.
+ * An error with SQL_FATAL may arrive at any time, after which the database closes the connection. A
+ * statement keeps running after its connection is closed, because the database notices only when it
+ * responds.
  */
 #ifndef SIM_NET_SQL_H
 #define SIM_NET_SQL_H
@@ -15,31 +16,31 @@
 enum sql_dialect { SQL_POSTGRES, SQL_MYSQL, SQL_MARIADB, SQL_DIALECTS };
 
 #define PROTOCOL_SQL      (PROTOCOLS + KIND_POSTGRES)
-#define PROTOCOL_SQL_COPY (PROTOCOLS + KIND_MYSQL) /* between a database and its copies */
+#define PROTOCOL_SQL_COPY (PROTOCOLS + KIND_MYSQL) /* between a database and its replicas */
 
-/* The numbers stand in message.sql; `tag` and `write` of a question come back. */
+/* The fields are in message.sql. A response echoes the request's `tag` and `write`. */
 enum sql_type {
     SQL_HELLO = PROTOCOL_SQL << PROTOCOL_SHIFT, /* PostgreSQL's StartupMessage */
     SQL_CHALLENGE, /* MySQL's greeting, or a step of the authentication */
     SQL_PROOF,
     SQL_READY, /* key: the session's pid, for SQL_CANCEL */
     SQL_BEGIN,
-    SQL_COMMIT, /* after an error in PostgreSQL it rolls back, and the OK has SQL_UNDONE */
+    SQL_COMMIT, /* In PostgreSQL it rolls back after an error, and the OK has SQL_UNDONE. */
     SQL_ROLLBACK,
-    SQL_SELECT, /* table, key, time_ns; write: one that it looks for (SQL_SAW), 0 none */
+    SQL_SELECT, /* table, key, time_ns; write: a write to check for (SQL_SAW), or 0 */
     SQL_INSERT, /* table, write, value_bytes, time_ns */
-    SQL_UPDATE, /* the same, and key; of two in a transaction one may have no write */
+    SQL_UPDATE, /* as SQL_INSERT, plus key; one of two updates in a transaction may have no write */
     SQL_PING,
-    SQL_SET,     /* the level of its flags is the session's from now on */
-    SQL_PREPARE, /* from now on the session takes statements with SQL_PREPARED */
+    SQL_SET,     /* Sets the session's level to the one in its flags. */
+    SQL_PREPARE, /* Afterwards, the session accepts statements with SQL_PREPARED. */
     SQL_RESET,   /* DISCARD ALL */
-    SQL_CANCEL,  /* key: a pid.  On any connection, also a new one; it has no answer */
-    SQL_QUIT,    /* no answer */
+    SQL_CANCEL,  /* key: a pid. It may use any connection, even a new one, and has no response. */
+    SQL_QUIT,    /* no response */
     SQL_ALTER,   /* table, time_ns; key: the lock_mode that an online ALTER works under, or 0 */
     SQL_LOCK,    /* table */
     SQL_DROP,    /* table */
-    /* place: for ledger_ack, once it is committed.  Of a select, key: the last write to its row
-     * that it saw, 0 none.  Its level is the session's own. */
+    /* place: the position for ledger_ack, once committed. For a select, key is the last write to
+     * the row that it saw, or 0. The level in its flags is the session's. */
     SQL_OK,
     SQL_ERROR,  /* error */
     SQL_DELETE, /* It always has a struct sql_query. It comes last because digests contain types. */
@@ -53,9 +54,10 @@ static inline bool sql_is_statement(unsigned type)
            type == SQL_DELETE;
 }
 
-/* synchronous_commit.  In the lowest bits of a question: for the transaction that it is part of. */
+/* The levels of synchronous_commit. In a request's lowest flag bits, a level applies to that
+ * request's transaction. */
 enum sql_level {
-    SQL_LEVEL_DEFAULT, /* the session's, else the database's */
+    SQL_LEVEL_DEFAULT, /* the session's level, or else the database's */
     SQL_LEVEL_OFF,
     SQL_LEVEL_LOCAL,
     SQL_LEVEL_REMOTE_WRITE,
@@ -65,15 +67,15 @@ enum sql_level {
 };
 #define SQL_LEVEL_BITS 7u
 
-/* Flags of a question. */
-#define SQL_BEGINS   8u  /* BEGIN stands before it in the same packet, as drivers send it */
-#define SQL_PREPARED 16u /* EXECUTE of what SQL_PREPARE made */
-/* Flags of an answer. */
+/* Request flags. */
+#define SQL_BEGINS   8u  /* BEGIN precedes it in the same packet, as drivers send it. */
+#define SQL_PREPARED 16u /* EXECUTE of a statement from SQL_PREPARE */
+/* Response flags. */
 #define SQL_IN_TRANSACTION 32u
 #define SQL_FATAL          64u
-#define SQL_SAW            128u /* the select saw the write that it looked for */
-#define SQL_UNDONE         256u /* the whole transaction is undone; without it only the statement */
-/* Of both. */
+#define SQL_SAW            128u /* The select saw the write that it checked for. */
+#define SQL_UNDONE         256u /* The whole transaction was rolled back, not just the statement. */
+/* Both requests and responses carry the dialect in their flags. */
 #define SQL_DIALECT_SHIFT 14u
 static inline enum sql_dialect sql_dialect_in(const struct message *message)
 {
@@ -84,7 +86,7 @@ enum sql_error {
     SQL_FINE,
     SQL_RESERVED_SLOTS, /* 53300 for an application; 1040 */
     SQL_TOO_MANY,       /* 53300 for an administrator; 1040 */
-    SQL_STARTING_UP,    /* 57P03, all four */
+    SQL_STARTING_UP,    /* 57P03, like the next three */
     SQL_NOT_YET,
     SQL_IN_RECOVERY,
     SQL_SHUTTING_DOWN,
@@ -103,15 +105,16 @@ enum sql_error {
     SQL_DISK_FULL,
     SQL_DISK_FAILED,
     SQL_RECOVERY_CONFLICT,
-    /* What the driver says by itself: the connection broke in a statement, or before it. */
+    /* Errors that the driver reports itself, when the connection broke during or before a
+     * statement. */
     SQL_CONNECTION_LOST,
     SQL_GONE_AWAY,
-    /* PgBouncer's. */
+    /* PgBouncer errors. */
     SQL_NO_MORE_CLIENTS,
     SQL_QUERY_WAIT_TIMEOUT,
     SQL_LOGIN_FAILING,
     SQL_STATEMENT_POOLING,
-    /* MySQL's. */
+    /* MySQL errors. */
     SQL_SUPER_READ_ONLY,
     SQL_INACTIVE, /* 4031, after wait_timeout */
     /* Only statements on declared tables (sim/net/sql_query.h) cause these. */
@@ -124,13 +127,13 @@ enum sql_error {
     SQL_ERRORS
 };
 
-/* "40P01", "1213"; and what follows it, word for word.  The table is named where the real one is.
- */
+/* These give an error's code, such as "40P01" or "1213", and its exact message. The message
+ * names the table where the real one does. */
 const char *sql_error_code(enum sql_dialect dialect, enum sql_error error);
 void sql_error_add(struct text *text, const struct world *world, enum sql_dialect dialect,
                    enum sql_error error, uint32_t table);
 
-/* Does a part of this kind answer SQL?  PgBouncer does, and is no database. */
+/* PgBouncer and endpoints accept SQL (sql_is_spoken), but they are not databases. */
 static inline bool sql_is_database(unsigned kind)
 {
     return kind == KIND_POSTGRES || kind == KIND_MYSQL || kind == KIND_MARIADB;
@@ -147,8 +150,9 @@ static inline enum sql_dialect sql_dialect_of(const struct world *world, uint32_
     return kind == KIND_MYSQL ? SQL_MYSQL : kind == KIND_MARIADB ? SQL_MARIADB : SQL_POSTGRES;
 }
 
-/* A table's number is the same in all databases; `data` and "" are 0.  Names are cut as PostgreSQL
- * cuts them.  SQL_NO_NUMBER: the world has SQL_TABLES_MOST names, or (find) not this one. */
+/* A table has the same number in all databases, and `data` and "" are 0. Names are truncated as
+ * in PostgreSQL. SQL_NO_NUMBER means that the world already has SQL_TABLES_MAX names, or, from
+ * sql_table_find, that the name is unknown. */
 #define SQL_TABLES_MOST 1000u
 #define SQL_NO_NUMBER   UINT16_MAX
 uint16_t sql_table(struct world *world, const char *name);
@@ -158,14 +162,17 @@ const char *sql_table_name(const struct world *world, uint32_t table);
  * its name, so that a new table of that name starts without its rows. */
 uint16_t sql_table_declare(struct world *world, uint32_t component);
 void sql_table_retire(struct world *world, uint32_t table);
-uint32_t sql_table_component(const struct world *world, uint32_t table); /* 0: not declared */
+/* 0 if it is not declared */
+uint32_t sql_table_component(const struct world *world, uint32_t table);
 
-/* With its usual size on the wire; who writes a value adds those bytes. */
+/* Returns a message with its usual size on the wire. A caller that writes a value adds that
+ * size. */
 struct message sql_message(enum sql_dialect dialect, enum sql_type type);
 struct message sql_error_message(enum sql_dialect dialect, enum sql_error error, bool fatal);
 
-/* For who opens a connection: the first at SOCKET_CONNECTED, the second for each message until it
- * no longer says SQL_LOGIN_GOES_ON.  A refusal is an SQL_ERROR. */
+/* The client side of logging in. Call sql_login_begin on SOCKET_CONNECTED, and then
+ * sql_login_step for each message while it returns SQL_LOGIN_IN_PROGRESS. A rejection is an
+ * SQL_ERROR. */
 enum sql_login { SQL_LOGIN_GOES_ON, SQL_LOGIN_DONE, SQL_LOGIN_REFUSED };
 void sql_login_begin(struct world *world, uint32_t socket, uint32_t id);
 enum sql_login sql_login_step(struct world *world, uint32_t socket, uint32_t id,

@@ -1,13 +1,16 @@
-/* What SQL's messages are called and weigh, the errors word for word, and the names of tables. */
+/*
+ * Defines the names and sizes of SQL messages, the exact error texts, and the registry of table
+ * names.
+ */
 #include <string.h>
 
 #include "sim/net/sql.h"
 #include "sim/net/tcp/tcp.h"
 
-/* --- errors ----------------------------------------------------------------------------------- */
+/* --- Errors ----------------------------------------------------------------------------------- */
 
 struct error_words {
-    const char *code, *words; /* {0}: the table; {1}: its unique index */
+    const char *code, *words; /* {0} is the table, and {1} its unique index. */
 };
 
 #define STARTS(words)                                                                              \
@@ -21,7 +24,7 @@ struct error_words {
         "08006", "server closed the connection unexpectedly"                                       \
     }
 
-/* A dialect without words of its own has those of the one before it. */
+/* A dialect without its own entry uses that of the previous dialect. */
 static const struct error_words errors[SQL_ERRORS][SQL_DIALECTS] = {
     [SQL_FINE] = {{"00000", ""}},
     [SQL_RESERVED_SLOTS] = {{"53300", "FATAL:  remaining connection slots are reserved for "
@@ -75,7 +78,7 @@ static const struct error_words errors[SQL_ERRORS][SQL_DIALECTS] = {
                        {"2013", "Lost connection to MySQL server during query"},
                        {"2006", "MySQL server has gone away"}},
     [SQL_NO_MORE_CLIENTS] = {{"08P01", "FATAL:  no more connections allowed (max_client_conn)"}},
-    /* libpq says both, and some drivers pass on only the second half. */
+    /* libpq reports both parts, and some drivers pass on only the second. */
     [SQL_QUERY_WAIT_TIMEOUT] = {{"08P01", "FATAL:  query_wait_timeout server closed the connection "
                                           "unexpectedly"}},
     [SQL_LOGIN_FAILING] = {{"08P01", "FATAL:  server login has been failing, try again later "
@@ -132,7 +135,7 @@ void sql_error_add(struct text *text, const struct world *world, enum sql_dialec
                   indexes[dialect == SQL_POSTGRES][is_secondary]);
 }
 
-/* --- tables ----------------------------------------------------------------------------------- */
+/* --- Tables ----------------------------------------------------------------------------------- */
 
 #define TABLE_NAME_BYTES 64u /* NAMEDATALEN */
 
@@ -200,7 +203,7 @@ void sql_table_retire(struct world *world, uint32_t table)
         memset(name_at(world, table), 0, sizeof(struct table_name));
 }
 
-/* --- messages --------------------------------------------------------------------------------- */
+/* --- Messages --------------------------------------------------------------------------------- */
 
 #define ROW(type) [(type)&0xff]
 
@@ -227,7 +230,7 @@ struct message sql_error_message(enum sql_dialect dialect, enum sql_error error,
     return message;
 }
 
-/* MySQL speaks first. */
+/* With MySQL, the server sends the first message. */
 void sql_login_begin(struct world *world, uint32_t socket, uint32_t id)
 {
     const struct message hello = sql_message(SQL_POSTGRES, SQL_HELLO);

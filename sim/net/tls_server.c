@@ -1,6 +1,7 @@
 /*
- * TLS where a connection ends: which flight answers which.  A session is taken up again when this
- * very process gave it: its ticket keys are its own, as nginx's are without ssl_session_ticket_key.
+ * Implements the server's side of the TLS handshake. A session is resumed only if this same process
+ * issued it, because each process has its own ticket keys, as nginx does without
+ * ssl_session_ticket_key.
  */
 #include "sim/net/tls_server.h"
 
@@ -21,7 +22,7 @@ static uint64_t own_session(const struct world *world, uint32_t component)
     return tls_session(component, component_at(world, component)->life);
 }
 
-/* b of the answer: what both speak (ALPN). */
+/* Responds to a ClientHello with the TLS and HTTP (ALPN) versions that both sides support. */
 static void take_hello(struct world *world, uint32_t socket, uint32_t component,
                        enum http_version newest, struct tls_side *side, const struct message *hello)
 {
@@ -51,7 +52,7 @@ bool tls_side_hears(struct world *world, uint32_t socket, uint32_t component,
                     enum http_version newest, struct tls_side *side, const struct message *message)
 {
     if (message->type == TLS_CLOSE_NOTIFY)
-        return true; /* the FIN is behind it */
+        return true; /* The FIN follows. */
     if (!side->secure && side->version != TLS_NO && message->type == TLS_CLIENT_HELLO)
         take_hello(world, socket, component, newest, side, message);
     else if (side->version != TLS_NO && message->type == TLS_CLIENT_FINISHED)
@@ -76,6 +77,6 @@ bool tls_side_send(struct world *world, uint32_t socket, uint32_t component,
     if (!tcp_send_more(world, socket, component, &record))
         return false;
     if (!tcp_send_last(world, socket, component, &notify))
-        tcp_close(world, socket, component); /* the message took the last room */
+        tcp_close(world, socket, component); /* The message filled the send buffer. */
     return true;
 }

@@ -1,5 +1,6 @@
 /*
- * The server's side of TLS, for whoever ends it: a server, or a balancer before it.
+ * The server side of TLS, for any component that terminates it: a server, or a load balancer in
+ * front of one.
  */
 #ifndef SIM_NET_TLS_SERVER_H
 #define SIM_NET_TLS_SERVER_H
@@ -8,18 +9,18 @@
 #include "sim/net/tls.h"
 
 struct tls_side {
-    uint16_t version; /* enum tls_version; before the hello the highest that it takes */
-    bool resumed;     /* a session of before was taken up */
-    bool secure;      /* requests may come */
+    uint16_t version; /* enum tls_version; before the ClientHello, the highest accepted */
+    bool resumed;     /* An earlier session was resumed. */
+    bool secure;      /* Requests are accepted. */
 };
 
-/* A message of the handshake, or the goodbye; false when it is none that is expected.  `newest`:
- * the HTTP that is offered (ALPN). */
+/* Handles a handshake message or close_notify. Returns false if the message is unexpected.
+ * `newest` is the highest HTTP version offered through ALPN. */
 bool tls_side_hears(struct world *world, uint32_t socket, uint32_t component,
                     enum http_version newest, struct tls_side *side, const struct message *message);
 
-/* Sends a message in records; the last one closes the connection, with TLS's word before the FIN.
- * False: the kernel takes nothing now. */
+/* Sends a message as TLS records. With `last`, it also closes the connection, sending
+ * close_notify before the FIN. Returns false if the kernel cannot accept the message now. */
 bool tls_side_send(struct world *world, uint32_t socket, uint32_t component,
                    enum tls_version version, const struct message *message, bool last);
 

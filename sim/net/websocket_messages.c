@@ -1,6 +1,7 @@
 /*
- * What the messages of WebSockets and of positions are called, and how they stand on the wire: the
- * upgrade and its 101, the head of a frame with its mask (RFC 6455 5.2), and HTTP about positions.
+ * Defines the display names and wire format of WebSocket and location messages: the upgrade request
+ * and its 101 response, frame headers with their masks (RFC 6455 5.2), and location polling over
+ * HTTP.
  */
 #include <string.h>
 
@@ -9,7 +10,7 @@
 
 #define MASKED 0x80u
 
-/* The key of RFC 6455 1.3, and what answers it. */
+/* The sample key of RFC 6455 1.3 and its accept value. */
 #define UPGRADE_HEADERS                                                                            \
     "\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"                                            \
     "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n"                                              \
@@ -30,9 +31,9 @@ static void page_words(struct text *text, const struct message *message)
         text_printf(text, ", count %u", message->page.count);
 }
 
-/* --- heads of HTTP ---------------------------------------------------------------------------- */
+/* --- HTTP headers ----------------------------------------------------------------------------- */
 
-/* The begin, as many letters as it takes to have so many bytes, and the end. */
+/* Writes `begin` and `end`, with enough filler between them to reach `bytes`. */
 static void between(struct spelling *to, const char *begin, const char *end, uint64_t bytes)
 {
     struct text *text = &to->head;
@@ -73,9 +74,10 @@ static void position_spell(struct spelling *to, const struct message *message, c
     between(to, wire, "\r\n\r\n", POSITION_HEAD_BYTES);
 }
 
-/* --- frames ----------------------------------------------------------------------------------- */
+/* --- Frames ----------------------------------------------------------------------------------- */
 
-/* What is said by a client is masked; a close is by its length one or the other's. */
+/* Frames from a client are masked. Either side may send a close frame, so its length shows which
+ * one did. */
 static bool is_masked(const struct message *message)
 {
     return message->type == WS_TEXT || message->type == WS_PONG || message->type == WS_CATCH_UP ||
@@ -87,7 +89,7 @@ static void head_add(struct text *head, uint64_t byte)
     text_add_char(head, (char)(uint8_t)byte);
 }
 
-/* `wire` is the opcode.  The data is letters; a close begins with its code 1000. */
+/* `wire` holds the opcode. The data is filler, and a close frame starts with status code 1000. */
 static void frame_spell(struct spelling *to, const struct message *message, const char *wire)
 {
     struct text *head = &to->head;
@@ -109,7 +111,7 @@ static void frame_spell(struct spelling *to, const struct message *message, cons
         to->fill[i] = (char)(uint8_t)('x' ^ (key >> (24 - 8 * i)));
 }
 
-/* --- tables ----------------------------------------------------------------------------------- */
+/* --- Protocol tables -------------------------------------------------------------------------- */
 
 static const struct message_row ws_rows[] = {
     [WS_UPGRADE & 0xff] = {"GET /chat Upgrade", MESSAGE_ASKS, NULL, upgrade_spell,

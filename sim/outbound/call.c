@@ -1,8 +1,8 @@
 /*
- * The life of a call: its attempts pass the mitigations, wait for a connection, and end with a
- * response, an error or a timeout.
+ * The lifecycle of an outgoing call: each attempt passes the mitigations, waits for a connection,
+ * and ends with a response, an error or a timeout.
  *
- * The timeout starts when an attempt is due, so it includes waiting and connecting.  A connection
+ * The timeout starts when an attempt is due, so it includes waiting and connecting. A connection
  * whose call has timed out is closed, because a late response could still arrive on it.
  */
 #include "sim/outbound/lettuce_state.h"
@@ -13,7 +13,7 @@
 #include "sim/net/payload.h"
 #include "sim/pool/view.h"
 
-/* --- attempts --------------------------------------------------------------------------------- */
+/* --- Attempts --------------------------------------------------------------------------------- */
 
 HOT void timer_start(struct world *world, uint32_t id, const struct call_settings *settings,
                      struct outgoing_call *c, uint32_t call)
@@ -128,7 +128,7 @@ __attribute__((flatten)) uint32_t call_start(struct world *world, uint32_t id,
     return call;
 }
 
-/* --- the end of a call ------------------------------------------------------------------------ */
+/* --- The end of a call ------------------------------------------------------------------------ */
 
 HOT void call_free(struct world *world, uint32_t id, struct outgoing_call *c, uint32_t call)
 {
@@ -243,7 +243,7 @@ bool call_abort_transaction(struct world *world, uint32_t id, uint32_t call, uns
     return call_finish(world, id, call, why, result);
 }
 
-/* --- timeouts --------------------------------------------------------------------------------- */
+/* --- Timeouts --------------------------------------------------------------------------------- */
 
 bool call_expire(struct world *world, uint32_t id, uint32_t call, struct call_result *result)
 {
@@ -301,7 +301,7 @@ bool calls_event(struct world *world, uint32_t id, const struct event *event, bo
     return !stopped && call_expire(world, id, call, result);
 }
 
-/* --- what can proceed ------------------------------------------------------------------------- */
+/* --- Running pending work --------------------------------------------------------------------- */
 
 static bool turn_take(struct world *world, uint32_t id, const struct cure_turn *turn,
                       struct call_result *result)

@@ -29,13 +29,13 @@ struct calls {
     struct vector targets;
     struct rows calls, connections;
     struct row_list readable; /* Subscriptions whose socket may hold a message. */
-    uint32_t waiting; /* The first target at which calls wait; the others follow by index. */
-    uint32_t overdue; /* The first call that may have timed out while the process stood. */
+    uint32_t waiting; /* The first target with waiting calls; the others follow in index order. */
+    uint32_t overdue; /* The first call that may have timed out while the process was stopped. */
     uint32_t connections_max;      /* For targets of call_target; the owner may change it. */
     uint32_t http_connections_max; /* The same for HTTP.  RestTemplate has no limit by default. */
     uint32_t event;
     uint32_t lettuce_has_work;
-    ref lettuce;            /* Its state, or 0 until redis_client=lettuce is set. */
+    ref lettuce;            /* Lettuce's state, or 0 until redis_client=lettuce is set. */
     uint16_t read_mode;     /* enum read_mode */
     uint16_t uses_redisson; /* One of Redisson's parameters is set. */
     uint64_t made, failed;  /* Calls with CALL_COUNTED. */
@@ -59,7 +59,7 @@ static inline uint64_t calls_redis_timeout(const struct world *world, uint32_t i
     return timeout_ns != 0 ? timeout_ns : otherwise_ns;
 }
 
-/* --- starting a call -------------------------------------------------------------------------- */
+/* --- Starting a call -------------------------------------------------------------------------- */
 
 /* The target for a component's name, or for a list of Sentinels or cluster nodes.  It is created
  * at first use and keeps its index as long as the owner exists.  Returns 0 if the region is full.
@@ -81,7 +81,7 @@ enum call_flag {
     /* The call has a connection of its own and reports each message with CALL_MESSAGE, until the
      * connection breaks or it is cancelled.  Its timeout covers only the first message. */
     CALL_SUBSCRIBES = 512,
-    /* As in a worker's released digests, the trace has the call after its write, also for SQL. */
+    /* The call is traced after its write, also for SQL, to match a worker's released digests. */
     CALL_TRACED_LAST = 1024,
     CALL_SHARED = 2048,   /* A route's Redis command, which may use Lettuce's shared connection. */
     CALL_PIPELINED = 4096 /* It sends `pipeline` instead of `message` (sim/outbound/pipeline.h). */
@@ -89,11 +89,11 @@ enum call_flag {
 
 struct call_request {
     uint32_t target;
-    uint32_t caller;     /* The origin's own number, which the result returns. */
+    uint32_t caller;     /* The origin's own number, which is returned in the result. */
     uint16_t origin;     /* enum call_origin */
     uint16_t flags;      /* enum call_flag */
     uint32_t slot;       /* With CALL_HAS_SLOT. */
-    uint64_t timeout_ns; /* Of each attempt, including the wait for a connection; 0 for none. */
+    uint64_t timeout_ns; /* For each attempt, including the wait for a connection; 0 for none. */
     uint64_t number;     /* The request's number in the trace. */
     uint64_t since_ns;   /* The trace measures a write from this time; 0 for the call's start. */
     union {
@@ -113,12 +113,12 @@ uint32_t call_start(struct world *world, uint32_t id, const struct call_request 
 /* Abandons a call without a result, and closes the connection that carries it. */
 void call_cancel(struct world *world, uint32_t id, uint32_t call);
 
-/* --- results ---------------------------------------------------------------------------------- */
+/* --- Results ---------------------------------------------------------------------------------- */
 
 enum call_news {
     CALL_ENDED,        /* The call is over, and its index is free. */
     CALL_READY,        /* CALL_DELEGATED: send an attempt now, and report it with call_finish. */
-    CALL_MESSAGE,      /* CALL_SUBSCRIBES: `response` has arrived, and the call goes on. */
+    CALL_MESSAGE,      /* CALL_SUBSCRIBES: `response` has arrived, and the call continues. */
     CALL_OTHER_SOCKET, /* The event `why` on the socket `to`; see CALL_COOKIE_OTHER. */
     CALL_OTHER_TURN,   /* `turn` belongs to a mitigation_call that the origin made itself. */
     CALL_OTHER_END     /* `end` belongs to a pools_ask that the origin made itself. */
@@ -152,11 +152,12 @@ bool call_awaits_finish(const struct world *world, uint32_t id, uint32_t call);
 bool call_finish(struct world *world, uint32_t id, uint32_t call, unsigned why,
                  struct call_result *result);
 
-/* --- the owner's process ---------------------------------------------------------------------- */
+/* --- The owner's process ---------------------------------------------------------------------- */
 
 void calls_init(struct world *world, uint32_t id, uint8_t event); /* After mitigations_init. */
 void calls_gone(struct world *world, uint32_t id); /* Includes mitigations_gone and pools_gone. */
-void calls_removed(struct world *world, uint32_t id); /* Includes those of the cures and pools. */
+/* Also frees the state of the mitigations and pools. */
+void calls_removed(struct world *world, uint32_t id);
 uint64_t calls_payloads(const struct world *world, uint32_t id); /* For the kind's `payloads`. */
 
 #define CALL_COOKIE_BIT (1ull << 62)

@@ -1,8 +1,9 @@
 /*
- * Calls to a Redis Cluster, each of which goes to the node that serves its slot.
+ * Routes each call to a Redis Cluster to the node that serves its slot.
  *
- * The connection limit applies to each node, and a call that waits for one node lets calls to other
- * nodes pass.  The same holds for Sentinels' master and replicas, once reads go to the replicas.
+ * The connection limit applies to each node, and a call that waits for one node does not block
+ * calls to other nodes. The same applies to a Sentinel-managed master and its replicas, once reads
+ * go to the replicas.
  */
 #include "sim/outbound/lettuce_state.h"
 #include "sim/outbound/replica_reads.h"
@@ -110,7 +111,8 @@ static void assign_nodes(struct world *world, uint32_t id, struct call_target *t
     for (struct outgoing_call *c; call != 0; call = c->after) {
         c = outgoing_at(world, id, call);
         const bool is_cluster = target->settings.lookup == LOOKUP_CLUSTER;
-        /* A command for a known node is prepared before it is sent, which a cluster has done. */
+        /* A command for a known node must be prepared before it is sent. For a cluster, that has
+         * already happened. */
         if (c->node == 0 && (c->node = replica_choose_for_read(world, id, target, c)) != 0 &&
             !is_cluster)
             request_prepare(world, id, c, target);

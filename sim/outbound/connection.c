@@ -1,7 +1,7 @@
 /*
- * The connection pool of each target, and the responses that arrive on it.
+ * Manages the connection pool of each target and handles the responses that arrive on it.
  *
- * The connection that was used last is used first, as in Jedis and Apache HttpClient.
+ * Idle connections are reused in LIFO order, as in Jedis and Apache HttpClient.
  */
 #include "sim/outbound/lettuce_state.h"
 #include "sim/outbound/redisson.h"
@@ -126,7 +126,7 @@ void call_connection_release(struct world *world, uint32_t id, uint32_t index, b
     connection->released_ns = world->now_ns;
 }
 
-/* --- failures --------------------------------------------------------------------------------- */
+/* --- Failures --------------------------------------------------------------------------------- */
 
 COLD static bool connection_fail(struct world *world, uint32_t id, uint32_t index, unsigned why,
                                  struct call_result *result)
@@ -180,7 +180,7 @@ COLD static bool connection_lost(struct world *world, uint32_t id, uint32_t inde
     return connection_fail(world, id, index, why, result);
 }
 
-/* --- responses -------------------------------------------------------------------------------- */
+/* --- Responses -------------------------------------------------------------------------------- */
 
 COLD static bool error_received(struct world *world, uint32_t id, uint32_t index, unsigned why,
                                 struct call_result *result)
@@ -319,7 +319,7 @@ COLD static bool other_event(struct world *world, uint32_t id, uint32_t index,
         replica_reads_enable(world, id, connection->on.socket);
         return false;
     }
-    /* While the connection is opening, the only reply is that to READONLY. */
+    /* While the connection is opening, the only possible reply is the one to READONLY. */
     if (what == SOCKET_CONNECTED ||
         (what == SOCKET_READABLE && connection->state == CONNECTION_IS_OPENING &&
          tcp_receive(world, connection->on.socket, id, &(struct message){0}))) {

@@ -1,10 +1,10 @@
-/* Lettuce's settings, and the commands on a shared connection. */
+/* Applies Lettuce's settings, and sends commands and matches replies on its shared connections. */
 #include "sim/outbound/lettuce_state.h"
 #include "sim/ledger/ledger.h"
 #include "sim/net/failure.h"
 #include "sim/net/resp.h"
 
-/* --- settings --------------------------------------------------------------------------------- */
+/* --- Settings --------------------------------------------------------------------------------- */
 
 void lettuce_configure(struct world *world, uint32_t id, struct redis_client_rows rows,
                        uint64_t timeout_ns)
@@ -88,7 +88,7 @@ void lettuce_removed(struct world *world, uint32_t id)
     calls_of(world, id)->lettuce = 0;
 }
 
-/* --- commands --------------------------------------------------------------------------------- */
+/* --- Commands --------------------------------------------------------------------------------- */
 
 /* Returns the exception with which the endpoint rejects new commands, or NULL. */
 static const char *find_rejection(const struct lettuce *lettuce,
@@ -238,7 +238,7 @@ static void commands_hand_over(struct world *world, uint32_t id, uint32_t index)
         lettuce_close(world, id, index, 0);
 }
 
-/* --- what can proceed ------------------------------------------------------------------------- */
+/* --- Running pending work --------------------------------------------------------------------- */
 
 static bool replies_next(struct world *world, uint32_t id, uint32_t index,
                          struct call_result *result)

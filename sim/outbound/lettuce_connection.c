@@ -1,4 +1,4 @@
-/* How an endpoint connects, and how it reconnects (Lettuce's ConnectionWatchdog). */
+/* Connects a Lettuce endpoint, and reconnects it like Lettuce's ConnectionWatchdog. */
 #include <assert.h>
 
 #include "sim/outbound/lettuce_state.h"
@@ -39,7 +39,7 @@ uint32_t lettuce_create(struct world *world, uint32_t id, uint32_t target, enum 
     return index;
 }
 
-/* --- the timer -------------------------------------------------------------------------------- */
+/* --- The timer -------------------------------------------------------------------------------- */
 
 void lettuce_timer_set(struct world *world, uint32_t id, uint32_t index, uint64_t delay_ns)
 {
@@ -78,7 +78,7 @@ uint64_t lettuce_reconnect_delay(const struct world *world, uint32_t id, uint32_
     return delay_ns + TIMER_TICK_NS - (world->now_ns + delay_ns - timer_start_ns) % TIMER_TICK_NS;
 }
 
-/* --- connecting ------------------------------------------------------------------------------- */
+/* --- Connecting ------------------------------------------------------------------------------- */
 
 static struct connecting endpoint_connecting(const struct world *world, uint32_t id, uint32_t index)
 {
@@ -218,7 +218,7 @@ static void lookup_continue(struct world *world, uint32_t id, uint32_t index,
         socket_opened(world, id, index);
 }
 
-/* A PING stands for the HELLO, which Redis answers even while it loads its data. */
+/* A PING represents the HELLO, which Redis answers even while it loads its data. */
 static void handshake_send(struct world *world, uint32_t id, uint32_t index)
 {
     struct lettuce_endpoint *endpoint = lettuce_endpoint_at(world, id, index);

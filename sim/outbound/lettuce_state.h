@@ -1,7 +1,7 @@
 /*
- * What the files of the Lettuce client share.
+ * The private state and functions that the files of the Lettuce client share.
  *
- * Socket events and timers only record what has happened.  lettuce_next does the work, because it
+ * Socket events and timers only record what has happened. lettuce_next does the work, because it
  * runs only while the process does, and because one event can end many calls.
  */
 #ifndef SIM_OUTBOUND_LETTUCE_STATE_H
@@ -97,8 +97,8 @@ static inline bool lettuce_carries(const struct call_target *target, const struc
 }
 
 /* lettuce.c */
-/* `timeout_ns` is the command timeout of the routes' targets, or 0 for Lettuce's default.  A
- * setting that a connection depends on replaces it. */
+/* `timeout_ns` is the command timeout of the routes' targets, or 0 for Lettuce's default.
+ * Changing a setting that a connection depends on replaces that connection. */
 void lettuce_configure(struct world *world, uint32_t id, struct redis_client_rows rows,
                        uint64_t timeout_ns);
 /* Decides whether Lettuce carries the commands for a route's target. */

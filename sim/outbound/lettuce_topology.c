@@ -1,7 +1,7 @@
 /*
- * Which node Lettuce sends a command to.
+ * Chooses the node to which Lettuce sends a command, and refreshes a cluster's slot map.
  *
- * By default it asks the Sentinels only when it connects (TRUTH lettuce.sentinel-silent), and it
+ * By default, Lettuce asks the Sentinels only when it connects (TRUTH lettuce.sentinel-silent), and
  * never reloads a cluster's slot map (TRUTH lettuce.cluster-stale).
  */
 #include "sim/outbound/lettuce_state.h"
@@ -69,7 +69,7 @@ void lettuce_adaptive_refresh(struct world *world, uint32_t id, uint32_t target)
     slots_reload(world, id, index);
 }
 
-/* --- routing ---------------------------------------------------------------------------------- */
+/* --- Routing ---------------------------------------------------------------------------------- */
 
 uint32_t lettuce_route(struct world *world, uint32_t id, struct outgoing_call *c)
 {

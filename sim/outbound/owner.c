@@ -1,4 +1,7 @@
-/* What happens to a process's calls when it is added, ends or is removed. */
+/*
+ * Initializes and cleans up a process's outgoing calls when the process is added, exits or is
+ * removed.
+ */
 #include "sim/outbound/lettuce_state.h"
 #include "sim/outbound/replica_reads.h"
 #include "sim/ledger/ledger.h"

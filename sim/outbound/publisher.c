@@ -22,16 +22,17 @@ struct publisher {
     name_id brokers;
     uint8_t is_kafka, is_open;
     uint32_t index;
-    struct row_list waiting; /* For a connection, for metadata, or for room in a buffer. */
-    struct row_list sent;    /* For an acknowledgment. */
+    struct row_list waiting; /* Waiting for a connection, metadata or buffer space. */
+    struct row_list sent;    /* Waiting for an acknowledgment. */
     struct connector connection;
     struct discovery discovery;
-    uint32_t failures; /* Brokers in a row that did not accept a connection. */
+    uint32_t failures; /* Consecutive brokers that did not accept a connection. */
     uint32_t selected; /* confirm.select was sent. */
     uint64_t connect_deadline_ns;
 };
 
-/* A publisher at work.  The sender comes first, so that its callback can find the rest. */
+/* The context of one operation on a publisher. The sender comes first, so that its callback can
+ * find the rest. */
 struct context {
     struct sender sender;
     struct publishers *all;
@@ -54,7 +55,7 @@ static struct publisher *publisher_find(const struct world *world, const struct 
     return NULL;
 }
 
-/* --- publications ----------------------------------------------------------------------------- */
+/* --- Publications ----------------------------------------------------------------------------- */
 
 static struct publication *publication_at(const struct world *world, const struct publishers *all,
                                           uint32_t row)
@@ -228,7 +229,8 @@ static bool amqp_publish(const struct context *c, uint32_t row)
         publication_move(c, row, PUBLICATION_SENT);
         return true;
     }
-    /* The application takes the message for published, so the ledger follows it in the socket. */
+    /* The application considers the message published, so the ledger tracks it while it is in
+     * the socket. */
     bool exists = component_at(world, p->connection.to)->kind == KIND_RABBITMQ;
     if (exists) {
         message_tracking_publish(world, raft_root(world, p->connection.to), message->write);
@@ -292,7 +294,7 @@ static void amqp_socket(const struct context *c, uint32_t socket, enum socket_ev
         amqp_disconnected(c, REFUSED_CONNECT);
 }
 
-/* --- the owner's interface -------------------------------------------------------------------- */
+/* --- The owner's interface -------------------------------------------------------------------- */
 
 static struct context context_of(struct world *world, uint32_t id, struct publishers *all,
                                  struct publisher *p)

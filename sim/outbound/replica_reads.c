@@ -30,7 +30,7 @@ static struct replica_scan *replica_scan_get(const struct world *world,
     return arena_at(&world->region, target->replica_scan);
 }
 
-/* --- scanning --------------------------------------------------------------------------------- */
+/* --- Scanning --------------------------------------------------------------------------------- */
 
 static void replica_scan_set_timer(struct world *world, uint32_t id, uint32_t index,
                                    uint64_t delay_ns)
@@ -167,7 +167,7 @@ void replica_scan_stop(struct world *world, uint32_t id, struct call_target *tar
     target->replica_scan = 0;
 }
 
-/* --- reading ---------------------------------------------------------------------------------- */
+/* --- Reading ---------------------------------------------------------------------------------- */
 
 static bool call_is_read_only(const struct world *world, const struct call_target *target,
                               const struct outgoing_call *call)

@@ -1,5 +1,6 @@
-/* What the files of sim/outbound share.  A function with a `result` returns true if it has filled
- * it.
+/*
+ * The private state and functions that the files of sim/outbound share. A function with a `result`
+ * parameter returns true if it has filled it.
  */
 #ifndef SIM_OUTBOUND_STATE_H
 #define SIM_OUTBOUND_STATE_H
@@ -25,11 +26,11 @@ struct outgoing_call {
     uint32_t before, after; /* In its target's queue, or among the readable subscriptions. */
     uint32_t carrier;
     uint32_t cure; /* Its call in sim/resilience, or 0. */
-    uint32_t node; /* Of a cluster, or 0 until it is known. */
+    uint32_t node; /* The Redis Cluster node, or 0 until it is known. */
     uint8_t state; /* enum attempt_state */
     uint8_t redirects;
     uint8_t expired : 1; /* The attempt's timer has fired. */
-    uint8_t resends : 7; /* By Redisson, within this attempt. */
+    uint8_t resends : 7; /* Redisson's resends within this attempt. */
     uint8_t is_readable;
     uint32_t retries;
     /* Its position among the commands on a shared connection.  In a queue, it is its position from
@@ -56,7 +57,7 @@ static inline bool call_has(const struct outgoing_call *call, unsigned flags)
     return (call->request.flags & flags) != 0;
 }
 
-/* The caller keeps a post alive, because it outlives the call. */
+/* A bus message is not owned by the call, because its caller keeps it alive for longer. */
 static inline bool call_owns_payload(const struct outgoing_call *c)
 {
     return c->request.message.payload != 0 && bus_message_of(&c->request.message) == 0;

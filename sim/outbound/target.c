@@ -1,4 +1,4 @@
-/* Creating and changing targets, and describing them to the map, `spof` and `limit`. */
+/* Creates and changes call targets, and describes them for the map, `spof` and `limit`. */
 #include <string.h>
 
 #include "sim/outbound/lettuce_state.h"
@@ -109,7 +109,7 @@ void call_skip_broker(const struct world *world, const char *names, struct disco
                        component_named(world, names, discovery->turn % count) == failed;
 }
 
-/* --- for observers ---------------------------------------------------------------------------- */
+/* --- Queries for reports and screens ---------------------------------------------------------- */
 
 uint32_t call_names_lead_to(const struct world *world, const char *names,
                             const struct call_target *target, uint32_t i)
@@ -149,8 +149,8 @@ void call_names_depend(const struct world *world, const char *names,
     }
 }
 
-/* A pool stays listed after it has lost its connections, so that its average goes on. Its instance
- * follows those of the SQL pools. */
+/* A pool stays listed after it has lost its connections, so that its average stays continuous.
+ * Its instance number comes after those of the SQL pools. */
 void call_target_resources(const struct world *world, uint32_t id, uint32_t index,
                            struct resource_list *list)
 {

@@ -13,7 +13,7 @@
 #include "sim/net/slot_map.h"
 #include "sim/rabbitmq/amqp_exchange.h"
 
-#define CALL_EXCHANGE "rooms" /* The fanout exchange to which a RESP_POST goes at a RabbitMQ. */
+#define CALL_EXCHANGE "rooms" /* The RabbitMQ fanout exchange that receives a RESP_POST. */
 
 /* The choices of `calls_op=`. */
 enum call_op {
@@ -34,16 +34,18 @@ enum call_lookup {
 };
 
 struct call_settings {
-    char name[NAME_BYTES];      /* The name in errors, and of its circuit breaker. */
-    uint64_t keys, value_bytes; /* Of generated requests; 0 keys gives each write its own key. */
-    uint64_t timeout_ns;        /* Of generated requests; 0 for none. */
-    uint32_t connections; /* The maximum, for each node; 0 for a database's maximumPoolSize. */
+    char name[NAME_BYTES]; /* The name used in error messages and for the circuit breaker. */
+    /* For generated requests. If `keys` is 0, each write gets its own key. */
+    uint64_t keys, value_bytes;
+    uint64_t timeout_ns;  /* The timeout of generated requests, or 0 for none. */
+    uint32_t connections; /* The maximum per node. For a database, 0 means maximumPoolSize. */
     uint8_t op;           /* enum call_op */
     uint8_t sql;          /* Each call is a transaction of sim/pool. */
     uint8_t lookup;       /* enum call_lookup */
-    uint8_t reads_later;  /* As in struct pool_ask. */
-    uint8_t optional, at_start, cached; /* The shorthand compiles these into its steps. */
-    uint8_t keepalive;                  /* SO_KEEPALIVE, with the three options below. */
+    uint8_t reads_later;  /* See struct pool_ask. */
+    /* The steps generated for `calls=`, `cache=` and `publish=` use these flags. */
+    uint8_t optional, at_start, cached;
+    uint8_t keepalive; /* SO_KEEPALIVE, with the three options below. */
     uint16_t keepcnt;
     uint16_t lettuce; /* Commands use Lettuce's shared connection instead of the pool. */
     uint64_t keepidle_ns, keepintvl_ns;
@@ -52,46 +54,48 @@ struct call_settings {
 /* The share of a target's queue and connections that belongs to one node of a cluster. */
 struct node_pool {
     uint32_t node, connections;
-    uint32_t first_waiter; /* The oldest call in the target's queue that waits for it, or 0. */
+    /* The oldest call in the target's queue that waits for this node, or 0. */
+    uint32_t first_waiter;
 };
 
 struct call_target {
     struct row_list queue; /* Calls that wait for a connection. */
     uint32_t queued;
     uint32_t next_waiting;
-    uint32_t connection_count, idle; /* `idle` is the connection that was used last. */
-    uint32_t gate;                   /* Its gate in sim/resilience, or 0 until it is needed. */
-    uint16_t is_waiting;             /* It is in the list that starts at calls.waiting. */
+    uint32_t connection_count, idle; /* `idle` is the most recently used idle connection. */
+    uint32_t gate;                   /* The gate in sim/resilience, or 0 until it is needed. */
+    uint16_t is_waiting;             /* Set while it is in the list at calls.waiting. */
     uint16_t is_reserved;
     ref names;
-    uint32_t first; /* What call_target_first found last, which may be outdated. */
+    uint32_t first; /* The last result of call_target_first, which may be outdated. */
     uint64_t sent;  /* Requests other than health checks. */
     struct busy_time busy;
     struct discovery discovery;
     struct slot_map slots;
     struct vector node_pools;
     struct call_settings settings;
-    ref replica_scan;        /* The state of sim/outbound/replica_reads.c, or 0. */
-    uint32_t reads_replicas; /* It has had one, so its connections may lead to several nodes. */
+    ref replica_scan; /* The state of sim/outbound/replica_reads.c, or 0. */
+    /* Set once the target has had a replica scan, so its connections may lead to several nodes. */
+    uint32_t reads_replicas;
 };
 
 enum call_connection_state { CONNECTION_IS_IDLE = 1, CONNECTION_IS_OPENING, CONNECTION_IS_BUSY };
 
 struct call_connection {
-    uint32_t next; /* In its target's list of idle connections. */
-    uint32_t call; /* 0 while it is idle. */
+    uint32_t next; /* The next entry in the target's list of idle connections. */
+    uint32_t call; /* The current call, or 0 while the connection is idle. */
     union {
         struct connector on;
-        struct exchange_link link; /* To a RabbitMQ; it begins with `on`. */
+        struct exchange_link link; /* For a RabbitMQ connection. Its first member is `on`. */
     };
     uint32_t target;
-    uint32_t node;     /* Of a cluster, or 0. */
+    uint32_t node;     /* The cluster node, or 0. */
     uint8_t state;     /* enum call_connection_state */
-    uint8_t obsolete;  /* Its target has changed, so it is closed after this call. */
-    uint8_t dedicated; /* It belongs to a subscription, and not to the pool. */
-    uint8_t is_pooled; /* It is established, and carries RESP or HTTP for the pool. */
+    uint8_t obsolete;  /* The target has changed, so the connection is closed after this call. */
+    uint8_t dedicated; /* The connection belongs to a subscription rather than to the pool. */
+    uint8_t is_pooled; /* The connection is established and carries RESP or HTTP for the pool. */
     uint32_t is_redis;
-    uint64_t released_ns; /* When it last became idle. */
+    uint64_t released_ns; /* When the connection last became idle. */
 };
 
 static inline struct call_target *call_target_at(const struct world *world, uint32_t id,
@@ -129,20 +133,21 @@ void call_target_set(struct world *world, uint32_t id, uint32_t index, const cha
                      const struct call_settings *settings);
 /* The component that the first of the target's names denotes, or 0. */
 uint32_t call_target_first(const struct world *world, struct call_target *target);
-/* Closes the idle connections, and each other one after its call. */
+/* Closes the idle connections now, and each busy one after its call. */
 void call_target_reconnect(struct world *world, uint32_t id, uint32_t target);
 uint32_t call_target_gate(struct world *world, uint32_t id, uint32_t index);
 
 /* Whether these names lead to Redis. */
 bool call_names_are_redis(const struct world *world, const char *names, enum call_lookup lookup);
-/* How these names lead to a target.  It is `otherwise` if the first one has been removed. */
+/* Returns the lookup method for these names, or `otherwise` if the first component has been
+ * removed. */
 enum call_lookup call_lookup_of(const struct world *world, const char *names,
                                 enum call_lookup otherwise);
-/* Returns component `i`, from 0, of those that calls to these names go to, or 0 after the last.
- * `target` adds what the process has learned, and may be NULL. */
+/* Returns the `i`th component (from 0) that calls to these names go to, or 0 after the last.
+ * `target` supplies what the process has discovered, and may be NULL. */
 uint32_t call_names_lead_to(const struct world *world, const char *names,
                             const struct call_target *target, uint32_t i);
-/* Adds them as one need, or as one for each node of a cluster. */
+/* Adds these components as one dependency, or as one dependency per node of a cluster. */
 void call_names_depend(const struct world *world, const char *names,
                        const struct call_target *target, bool optional, struct dependencies *on);
 static inline uint32_t call_target_leads_to(const struct world *world,
@@ -165,7 +170,7 @@ void call_skip_broker(const struct world *world, const char *names, struct disco
 
 /* The transaction in sim/pool that a call waits for, or 0. */
 uint32_t call_transaction(const struct world *world, uint32_t id, uint32_t call);
-/* Whether there is such a transaction, and its pool has no connection at all. */
+/* Returns true if the call waits for a transaction whose pool has no connection at all. */
 bool call_lacks_database(const struct world *world, uint32_t id, uint32_t call);
 /* Abandons that transaction, and ends the attempt as call_finish does. */
 bool call_abort_transaction(struct world *world, uint32_t id, uint32_t call, unsigned why,

@@ -1,16 +1,18 @@
 /*
- * Who gets which connection.  The one that came back last is given out first, to who has waited
- * longest.  HikariCP tests it when it has rested, and has a thread that makes new ones (hikari.c);
- * without HikariCP each caller makes its own, and gets the error when that fails.
+ * Checks connections out of a SQL pool and back in.
+ *
+ * The most recently returned connection goes to the caller that has waited longest. HikariCP
+ * validates a connection that has been idle, and opens new ones on a separate thread (hikari.c).
+ * Without HikariCP, each caller opens its own connection and gets the error if that fails.
  */
 #include "sim/pool/pool_state.h"
 
 #define UNTESTED_NS (500 * MS_NS) /* aliveBypassWindowMs */
-/* Who asks while a connection is handed over races with a thread that has to wake up first, and
- * wins once in so many times (TRUTH db.pool.fair). */
+/* A caller that arrives during a connection handoff races with the waiting thread, which has to
+ * wake up first. The new caller wins one race in this many (TRUTH db.pool.fair). */
 #define RACE_WON_IN 3u
 
-/* --- waiting ---------------------------------------------------------------------------------- */
+/* --- Waiting for a connection ----------------------------------------------------------------- */
 
 static uint64_t deadline_of(const struct world *world, uint32_t id, const struct pool_call *c)
 {
@@ -77,7 +79,7 @@ void lending_time_out(struct world *world, uint32_t id, uint32_t call)
     not_available(world, id, call);
 }
 
-/* --- giving out ------------------------------------------------------------------------------- */
+/* --- Checkout --------------------------------------------------------------------------------- */
 
 static void give_out(struct world *world, uint32_t id, uint32_t line)
 {
@@ -88,7 +90,7 @@ static void give_out(struct world *world, uint32_t id, uint32_t line)
     transaction_begin(world, id, line);
 }
 
-/* The first who waits has this line from now on. */
+/* Assigns the connection to the first waiting call. */
 static void assign(struct world *world, uint32_t id, const struct sql_pool *p, uint32_t line)
 {
     uint32_t call = p->waiting.first;
@@ -141,7 +143,7 @@ void lending_tested(struct world *world, uint32_t id, uint32_t line)
         lending_rest(world, id, line);
 }
 
-/* --- coming back ------------------------------------------------------------------------------ */
+/* --- Returning connections -------------------------------------------------------------------- */
 
 void lending_rest(struct world *world, uint32_t id, uint32_t line)
 {
@@ -175,7 +177,8 @@ void lending_return(struct world *world, uint32_t id, uint32_t line)
     lending_rest(world, id, line);
 }
 
-/* Its connection failed the test.  The test is not cut short by connectionTimeout. */
+/* Retries the checkout after a connection has failed validation. connectionTimeout does not
+ * interrupt a validation. */
 static void ask_again(struct world *world, uint32_t id, uint32_t call)
 {
     const struct pool_call *c = pool_call_at(world, id, call);

@@ -1,6 +1,8 @@
 /*
- * The driver: one connection to a database.  It reads its socket only while it waits for an answer:
- * that the other side has ended an idle connection is found out by who uses it next.
+ * The database driver, which manages individual connections.
+ *
+ * The driver reads its socket only while it waits for a response. If the database closes an idle
+ * connection, the next user of that connection is the first to notice.
  */
 #include "sim/net/connector.h"
 #include "sim/pool/pool_state.h"
@@ -10,7 +12,7 @@ bool pools_can_ask(const struct world *world, uint32_t part)
     return part != 0 && sql_is_spoken(component_at(world, part)->kind);
 }
 
-/* --- its states ------------------------------------------------------------------------------- */
+/* --- Connection states ------------------------------------------------------------------------ */
 
 static bool is_in_use(const struct pool_line *l)
 {
@@ -51,7 +53,7 @@ void driver_become(struct world *world, uint32_t id, uint32_t line, enum pool_li
     become(world, id, line, state);
 }
 
-/* --- opening and closing ---------------------------------------------------------------------- */
+/* --- Opening and closing ---------------------------------------------------------------------- */
 
 uint32_t driver_open(struct world *world, uint32_t id, uint32_t pool)
 {
@@ -135,9 +137,10 @@ static void fail(struct world *world, uint32_t id, uint32_t line, struct trouble
     lending_failed(world, id, line, trouble);
 }
 
-/* --- asking ----------------------------------------------------------------------------------- */
+/* --- Sending statements ----------------------------------------------------------------------- */
 
-/* Connector/J reads wait_timeout when it connects, and blames it after a longer rest. */
+/* Connector/J reads wait_timeout when it connects, and blames that setting if the connection has
+ * been idle for longer. */
 static bool rested_too_long(const struct world *world, const struct pool_line *l)
 {
     const struct kind *kind = component_kind(world, l->to);
@@ -181,7 +184,7 @@ void driver_timer(struct world *world, uint32_t id, uint32_t line)
              (struct trouble){.kind = l->awaits != 0 ? TROUBLE_SILENT : TROUBLE_NO_CONNECTION});
 }
 
-/* --- what its socket tells -------------------------------------------------------------------- */
+/* --- Socket events ---------------------------------------------------------------------------- */
 
 static void connected(struct world *world, uint32_t id, uint32_t line)
 {
@@ -219,7 +222,7 @@ static void hears(struct world *world, uint32_t id, uint32_t line, const struct 
     struct pool_line *l = pool_line_at(world, id, line);
     bool error = answer->type == SQL_ERROR;
     if (message_protocol(answer) != PROTOCOL_OF(KIND_POSTGRES))
-        return; /* the name is another kind's now */
+        return; /* The name now refers to a component of another kind. */
     if (l->state == POOL_LINE_CONNECTS && l->awaits == 0) {
         l->heard_ns = world->now_ns;
         logs_in(world, id, line, answer);

@@ -1,11 +1,16 @@
-/* What goes wrong is counted, logged in HikariCP's and the drivers' words, and listed. */
+/*
+ * Counts pool and database errors, logs them in the wording of HikariCP and the drivers, and lists
+ * them for `report errors`.
+ */
 #include <string.h>
 
 #include "sim/pool/pool_state.h"
 
-#define LOG_CELLS   190u /* a line of a log holds a few more */
+#define LOG_CELLS   190u /* Slightly less than the maximum length of a log line. */
 #define WORDS_BYTES 768u
-#define SAME_FOR_NS (10 * SECOND_NS) /* its figures stay, so that the log counts it in one line */
+/* An error keeps the numbers in its message for this long, so that the log can count the repeats
+ * in one line. */
+#define SAME_FOR_NS (10 * SECOND_NS)
 
 struct trouble trouble_of(const struct message *answer)
 {
@@ -14,7 +19,7 @@ struct trouble trouble_of(const struct message *answer)
                             .error = answer->sql.error};
 }
 
-/* --- the log ---------------------------------------------------------------------------------- */
+/* --- Logging ---------------------------------------------------------------------------------- */
 
 static void log_lines(struct world *world, uint32_t id, const char *words)
 {
@@ -37,7 +42,7 @@ void trouble_log_pool(struct world *world, uint32_t id, uint32_t pool, const cha
     component_log_often(world, id, text.at);
 }
 
-/* {0}: the connection as Java prints an object. */
+/* Expands `template`, where {0} is the connection formatted the way Java prints an object. */
 static void line_words(struct text *text, const struct pool_line *l, const char *template,
                        const char *first, const char *second)
 {
@@ -101,7 +106,7 @@ static void exception_log(struct world *world, uint32_t id, const struct excepti
     log_lines(world, id, text.at);
 }
 
-/* --- counting --------------------------------------------------------------------------------- */
+/* --- Counting --------------------------------------------------------------------------------- */
 
 static struct exception exception_of(const struct world *world, uint32_t id, uint32_t call,
                                      uint32_t line, struct trouble trouble)
@@ -130,7 +135,7 @@ static struct exception exception_of(const struct world *world, uint32_t id, uin
     return e;
 }
 
-/* There is one row for each kind of trouble. */
+/* Counts the exception. There is one row per distinct error and pool. */
 static const struct exception *exception_count(struct world *world, uint32_t id,
                                                const struct exception *now)
 {
@@ -149,7 +154,7 @@ static const struct exception *exception_count(struct world *world, uint32_t id,
             row = other;
     }
     if (row == NULL && (row = vector_push(&world->region, &all->errors, sizeof *row)) == NULL)
-        return now; /* the region is full: the world stops */
+        return now; /* The region is full, so the simulation stops. */
     uint64_t count = row->count;
     if (count == 0 || world->now_ns - row->figures_ns > SAME_FOR_NS)
         *row = *now;
@@ -209,7 +214,7 @@ unsigned trouble_throw(struct world *world, uint32_t id, uint32_t call, uint32_t
 
 /* --- report errors ---------------------------------------------------------------------------- */
 
-#define UNDER "                       " /* the count and the code */
+#define UNDER "                       " /* Indents past the count and the code. */
 
 static void row_add(struct text *text, const struct world *world, const struct exception *e)
 {

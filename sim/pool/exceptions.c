@@ -1,9 +1,9 @@
-/* What a trouble is called: by the database and its own tools, and by the Java drivers. */
+/* Formats error messages as the database's own tools and the Java drivers print them. */
 #include <string.h>
 
 #include "sim/pool/pool_state.h"
 
-/* --- the database's words --------------------------------------------------------------------- */
+/* --- Native database messages ----------------------------------------------------------------- */
 
 static enum sql_error error_of(struct trouble trouble)
 {
@@ -52,7 +52,7 @@ bool exception_add_native(struct text *text, const struct world *world, const st
     return true;
 }
 
-/* --- Java's ----------------------------------------------------------------------------------- */
+/* --- Java driver messages --------------------------------------------------------------------- */
 
 #define PSQL           "org.postgresql.util.PSQLException: "
 #define COMMUNICATIONS "com.mysql.cj.jdbc.exceptions.CommunicationsException: "
@@ -69,7 +69,8 @@ bool exception_add_native(struct text *text, const struct world *world, const st
 #define NOT_IN_TIME    "\nCaused by: java.net.SocketTimeoutException: Connect timed out"
 #define WAS_RESET      NON_TRANSIENT "(conn={3}) Connection reset by peer"
 
-/* {0}, {1}: ms since the last packet came and left; {2} host and port; {3} the connection. */
+/* {0} and {1} are the milliseconds since the last packet was received and sent, {2} is the host
+ * and port, and {3} is the connection number. */
 static const char *const templates[TROUBLE_NOT_AVAILABLE][SQL_DIALECTS] = {
     [TROUBLE_BROKEN] = {IO_ERROR, LINK_FAILURE LAST_PACKETS, WAS_RESET},
     [TROUBLE_GONE] = {[SQL_MARIADB] = WAS_RESET},
@@ -122,8 +123,8 @@ static const char *class_of(struct trouble trouble)
     }
 }
 
-/* PgJDBC has one blank behind "ERROR:", where psql has two.  MariaDB's driver names the
- * connection, once there is one. */
+/* PgJDBC prints one space after "ERROR:", whereas psql prints two. MariaDB's driver includes the
+ * connection number once a connection exists. */
 static void answer_add(struct text *text, const struct world *world, const struct exception *e)
 {
     struct text words = TEXT((char[256]){0});

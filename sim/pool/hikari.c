@@ -1,6 +1,6 @@
 /*
- * HikariCP's own threads: the adder, which makes one connection after the other, and the
- * housekeeper.  Source: HikariPool.java of 6.0; TRUTH db.pool.defaults, db.pool.backoff.
+ * HikariCP's background threads: the connection adder, which opens one connection at a time, and
+ * the housekeeper. Source: HikariPool.java of 6.0; TRUTH db.pool.defaults, db.pool.backoff.
  */
 #include "sim/pool/pool_state.h"
 
@@ -16,7 +16,7 @@ static uint32_t minimum_idle(const struct world *world, uint32_t id, const struc
     return idle < p->size ? (uint32_t)idle : p->size;
 }
 
-/* --- the adder -------------------------------------------------------------------------------- */
+/* --- The connection adder --------------------------------------------------------------------- */
 
 void hikari_begin(struct world *world, uint32_t id, uint32_t pool)
 {
@@ -75,9 +75,9 @@ void hikari_added(struct world *world, uint32_t id, uint32_t pool, bool made)
     }
 }
 
-/* --- the housekeeper -------------------------------------------------------------------------- */
+/* --- The housekeeper -------------------------------------------------------------------------- */
 
-/* Up to 10 % less, so that the tests do not come all at once. */
+/* The interval is shortened by up to 10%, so that the checks do not all run at once. */
 static void keepalive_set(struct world *world, uint32_t id, uint32_t line)
 {
     struct pool_line *l = pool_line_at(world, id, line);
@@ -88,7 +88,7 @@ static void keepalive_set(struct world *world, uint32_t id, uint32_t line)
                        every_ns - stream_below(&pools_of(world, id)->chance, every_ns / 10));
 }
 
-/* Up to 2.5 % less, so that they do not all end at once. */
+/* The lifetime is shortened by up to 2.5%, so that the connections do not all expire at once. */
 void hikari_age(struct world *world, uint32_t id, uint32_t line)
 {
     struct pool_line *l = pool_line_at(world, id, line);
@@ -118,7 +118,7 @@ void hikari_keep_alive(struct world *world, uint32_t id, uint32_t line)
         driver_test(world, id, line);
 }
 
-/* 1m5s3ms, as ClockSource.elapsedDisplayString has it. */
+/* Formats the delay like ClockSource.elapsedDisplayString, for example 1m5s3ms. */
 static void log_starvation(struct world *world, uint32_t id, uint32_t pool, uint64_t delta_ns)
 {
     static const struct {

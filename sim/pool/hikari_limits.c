@@ -1,6 +1,6 @@
 /*
- * HikariCP does not take every setting as it is written: it warns, and goes by another value.
- * Source: HikariConfig.validateNumerics of 6.0.
+ * Validates HikariCP's time settings. For an unacceptable value, HikariCP logs a warning and uses
+ * another one. Source: HikariConfig.validateNumerics of 6.0.
  */
 #include "sim/pool/pool_state.h"
 
@@ -14,7 +14,7 @@
 
 struct limited {
     uint64_t ms;
-    const char *warning; /* NULL: it counts as written */
+    const char *warning; /* NULL if the configured value is accepted. */
 };
 
 static struct limited life_of(uint64_t ms)
@@ -57,7 +57,8 @@ static struct limited idle_of(uint64_t ms, uint64_t life_ms, bool shrinks)
     return (struct limited){ms, NULL};
 }
 
-/* Each change is warned of once. */
+/* Stores the effective value and returns true if it has changed. Each change is warned about
+ * only once. */
 static bool take(struct world *world, uint32_t id, uint32_t pool, struct pool_limit *limit,
                  struct limited value, uint64_t written_ms)
 {

@@ -1,11 +1,14 @@
-/* The last acked write of each row that a part wrote: a hash table with open addressing. */
+/*
+ * An open-addressing hash table of the last acknowledged write to each row that a component has
+ * written.
+ */
 #include "sim/pool/pool_state.h"
 
 #define FIRST_LIMIT 64u
 
 struct written {
     uint64_t key;
-    uint64_t write; /* 0: free */
+    uint64_t write; /* 0 marks a free slot. */
 };
 
 static struct written *find(const struct world *world, ref table, uint32_t limit, uint64_t key)
@@ -23,7 +26,7 @@ static bool grow(struct world *world, struct pools *pools)
     uint32_t count = pools->written_count;
     ref table = arena_take(&world->region, (uint64_t)limit * sizeof(struct written));
     if (table == 0)
-        return false; /* the region is full: the world stops */
+        return false; /* The region is full, so the simulation stops. */
     const struct written *old = arena_at(&world->region, pools->written);
     for (uint32_t i = 0; i < pools->written_limit; i++)
         if (old[i].write != 0)

@@ -1,4 +1,4 @@
-/* A lease is a call whose statements come from its caller. */
+/* Implements leases, which are pool calls whose statements are supplied by the caller. */
 #include <string.h>
 
 #include "sim/engine/hot.h"

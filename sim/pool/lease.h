@@ -1,6 +1,6 @@
 /*
  * Leases: a caller acquires a connection, sends statements on it one at a time, and releases it.
- * pools_next_lease reports the connection and each answer, once pools_next has done its work.
+ * After pools_next has run, pools_next_lease reports the acquired connection and each response.
  */
 #ifndef SIM_POOL_LEASE_H
 #define SIM_POOL_LEASE_H
@@ -20,15 +20,15 @@ bool pools_can_send(const struct world *world, uint32_t id, uint32_t lease);
 /* The lease must have a connection. */
 enum sql_dialect pools_dialect(const struct world *world, uint32_t id, uint32_t lease);
 void pools_send(struct world *world, uint32_t id, uint32_t lease, struct message *statement);
-/* Every lease must be released, even one that has failed.  A connection that is waiting for an
- * answer is closed. */
+/* Every lease must be released, even one that has failed. A connection that is waiting for a
+ * response is closed. */
 void pools_release(struct world *world, uint32_t id, uint32_t lease);
 
 struct lease_answer {
     struct sql_value value;
     uint64_t rows, place;
     ref keys;       /* `rows` keys in the arena, which the caller must free, or 0. */
-    uint32_t flags; /* Those of the message. */
+    uint32_t flags; /* The flags of the response message. */
 };
 struct lease_news {
     uint32_t caller;
@@ -38,7 +38,7 @@ struct lease_news {
     bool has_connection, is_standby;
     struct lease_answer answer;
 };
-/* Takes the first of `answered`, which must not be empty. */
+/* Removes and reports the first lease in the `answered` list, which must not be empty. */
 void pools_next_lease(struct world *world, uint32_t id, struct lease_news *news);
 
 #endif

@@ -1,7 +1,7 @@
 /*
- * The kind `pgbouncer`: its process, its janitor, and its log.
+ * The `pgbouncer` component: its process lifecycle, janitor and log.
  *
- * Left out: its own CPU time, TLS, and more than one database or user.
+ * PgBouncer's own CPU time, TLS, and multiple databases or users are not modeled.
  */
 #include "sim/pool/pgbouncer.h"
 
@@ -18,7 +18,7 @@
 #define JANITOR_NS   (SECOND_NS / 3)
 #define MEMORY_BYTES (4u << 20)
 
-/* --- the log ---------------------------------------------------------------------------------- */
+/* --- Logging ---------------------------------------------------------------------------------- */
 
 void pgbouncer_log(struct world *world, uint32_t id, char side, uint32_t row, const char *words)
 {
@@ -67,7 +67,7 @@ void pgbouncer_log_refusal(struct world *world, uint32_t id, uint32_t row, const
     component_log_often(world, id, line);
 }
 
-/* --- waiting ---------------------------------------------------------------------------------- */
+/* --- Waiting clients -------------------------------------------------------------------------- */
 
 uint64_t pgbouncer_longest_wait(const struct world *world, uint32_t id)
 {
@@ -88,7 +88,7 @@ void pgbouncer_settle(struct world *world, uint32_t id)
         pgbouncer_server_launch(world, id);
 }
 
-/* Has the first in the line waited for longer than this setting allows? */
+/* Returns true if the oldest waiting client has waited longer than this setting allows. */
 static bool is_overdue(const struct world *world, uint32_t id, unsigned parameter)
 {
     uint64_t timeout_ns = parameter_get(world, id, parameter);
@@ -112,7 +112,7 @@ static void janitor(struct world *world, uint32_t id, const struct event *event)
     pgbouncer_settle(world, id);
 }
 
-/* --- the process ------------------------------------------------------------------------------ */
+/* --- Process lifecycle ------------------------------------------------------------------------ */
 
 static void pgbouncer_start(struct world *world, uint32_t id)
 {
@@ -175,7 +175,7 @@ static bool pgbouncer_check(struct world *world, uint32_t id, const uint64_t *va
     const char *name = string_at(world, (ref)values[PGBOUNCER_TO]);
     uint32_t to = component_find(world, name);
     if (name[0] != 0 && to == 0 && strcmp(name, parameter_text(world, id, PGBOUNCER_TO)) == 0)
-        return true; /* it was removed */
+        return true; /* The database was removed after it had been set. */
     if (name[0] != 0 && to == 0)
         return error_set(error, ERROR_NOTHING_NAMED, PGBOUNCER_TO, name);
     if (to != 0 && component_at(world, to)->kind == KIND_ENDPOINT)
@@ -184,7 +184,8 @@ static bool pgbouncer_check(struct world *world, uint32_t id, const uint64_t *va
            error_set(error, ERROR_BOUNCER_TO, PGBOUNCER_TO, NULL);
 }
 
-/* As RELOAD: connections to the old database end when their clients are done with them. */
+/* Acts like RELOAD: connections to the old database are closed once their clients have finished
+ * with them. */
 static void pgbouncer_changed(struct world *world, uint32_t id, unsigned parameter)
 {
     if (parameter == PGBOUNCER_TO && component_at(world, id)->up)
@@ -192,7 +193,7 @@ static void pgbouncer_changed(struct world *world, uint32_t id, unsigned paramet
     pgbouncer_settle(world, id);
 }
 
-/* --- what others ask of it -------------------------------------------------------------------- */
+/* --- Component interface ---------------------------------------------------------------------- */
 
 static uint32_t pgbouncer_leads_to(const struct world *world, uint32_t id, uint32_t i)
 {

@@ -1,6 +1,6 @@
 /*
- * What the files of the kind `pgbouncer` share: clients, and connections to PostgreSQL that they
- * take in turn.  The rules are those of PgBouncer 1.18 (objects.c, janitor.c); TRUTH db.pgbouncer.
+ * Internal interface of the `pgbouncer` component, whose clients share a pool of PostgreSQL
+ * connections. The rules follow PgBouncer 1.18 (objects.c, janitor.c); TRUTH db.pgbouncer.
  */
 #ifndef SIM_POOL_PGBOUNCER_H
 #define SIM_POOL_PGBOUNCER_H
@@ -29,20 +29,21 @@ enum pgbouncer_parameter {
 enum pgbouncer_mode { PGBOUNCER_SESSION, PGBOUNCER_TRANSACTION, PGBOUNCER_STATEMENT };
 extern const unsigned pgbouncer_metric_count;
 
-/* The upper half of a socket's cookie; the lower is its row, or the pid that is to be cancelled. */
+/* The upper half of a socket's cookie. The lower half is the client or server index, or the pid
+ * to cancel. */
 enum pgbouncer_socket { PGBOUNCER_CLIENT = 1, PGBOUNCER_SERVER, PGBOUNCER_CANCEL };
 
 struct pgbouncer_client {
-    uint32_t links[2]; /* among those that wait */
-    uint32_t socket;   /* 0: the row is free */
-    uint32_t server;   /* that it has now */
-    uint32_t serial;   /* with the row its key for a cancel */
-    uint8_t proofs;    /* steps of the login that it has taken */
-    uint8_t welcomed;  /* 1: it is logged in */
+    uint32_t links[2]; /* Links in the list of waiting clients. */
+    uint32_t socket;   /* 0 if the slot is free. */
+    uint32_t server;   /* The server connection currently assigned to the client. */
+    uint32_t serial;   /* Together with the client's index, this forms its cancel key. */
+    uint8_t proofs;    /* The number of login steps completed. */
+    uint8_t welcomed;  /* 1 once the client has logged in. */
     uint8_t waits;
-    uint8_t ended; /* 1: it closed while it waited, which nobody read */
+    uint8_t ended; /* 1 if the client has closed its end, which goes unnoticed while it waits. */
     uint64_t connected_ns, waits_ns;
-    struct message question; /* with which it waits */
+    struct message question; /* The query that is waiting for a server connection. */
 };
 static_assert(sizeof(struct pgbouncer_client) == 88, "no holes in what is copied and digested");
 
@@ -50,42 +51,42 @@ enum pgbouncer_state {
     SERVER_LOGIN,
     SERVER_ACTIVE,
     SERVER_IDLE,
-    SERVER_USED, /* idle for so long that it is tested before its next use */
+    SERVER_USED, /* Idle for so long that it is checked before its next use. */
     SERVER_TESTED,
     SERVER_STATES
 };
 
 struct pgbouncer_server {
-    uint32_t links[2]; /* among those of its state; who came last stands first */
-    uint32_t socket;   /* 0: nobody is at the address */
+    uint32_t links[2]; /* Links in the list for its state, newest first. */
+    uint32_t socket;   /* 0 if no process exists at the address. */
     uint32_t client;
     uint32_t to, pid;
-    uint32_t asked; /* questions without an answer */
+    uint32_t asked; /* The number of queries awaiting a response. */
     uint8_t state;  /* enum pgbouncer_state */
     uint8_t in_transaction;
-    uint8_t obsolete; /* 1: it is closed as soon as no client has it */
+    uint8_t obsolete; /* 1 if the connection must be closed as soon as no client is using it. */
     uint8_t unused;
     uint64_t connected_ns, heard_ns;
 };
 static_assert(sizeof(struct pgbouncer_server) == 48, "no holes in what is copied and digested");
 
-/* What its process has. */
+/* The state that is lost when the process exits. */
 struct pgbouncer_pool {
     struct rows clients, servers;
     struct row_list waiting, lists[SERVER_STATES];
     uint64_t client_count, waiting_count, counts[SERVER_STATES];
-    uint64_t connect_ns; /* of the last connection that was begun */
-    uint64_t retired_ns; /* when one was last closed for its age */
+    uint64_t connect_ns; /* When the last connection attempt began. */
+    uint64_t retired_ns; /* When a connection was last closed because of its age. */
     event_id janitor;
     uint32_t serial;
     uint32_t resolved;    /* The database that its last DNS lookup returned. */
-    uint8_t login_failed; /* the last connection to the database did */
-    uint8_t welcome;      /* 1: the database has answered once, and clients can log in */
-    uint8_t paused;       /* PAUSE */
+    uint8_t login_failed; /* 1 if the last attempt to connect to the database failed. */
+    uint8_t welcome;      /* 1 once a database login has succeeded, which lets clients log in. */
+    uint8_t paused;       /* Set by the PAUSE command. */
     uint8_t unused;
 };
 
-/* The counters are the lab's, and outlive the process. */
+/* The counters belong to the simulator, so they survive a restart of the process. */
 struct pgbouncer {
     struct pgbouncer_pool pool;
     uint64_t transactions, queries, rejected, wait_timeouts, login_failures;
@@ -111,7 +112,7 @@ static inline struct pgbouncer_server *pgbouncer_server(const struct world *worl
     return rows_at(&world->region, &pgbouncer_pool(world, id)->servers,
                    sizeof(struct pgbouncer_server), row);
 }
-/* Connections to the database that are logged in. */
+/* Returns the number of server connections that have logged in. */
 static inline uint64_t pgbouncer_connected(const struct pgbouncer_pool *pool)
 {
     return pool->counts[SERVER_ACTIVE] + pool->counts[SERVER_IDLE] + pool->counts[SERVER_USED] +
@@ -121,14 +122,16 @@ static inline uint64_t pgbouncer_connected(const struct pgbouncer_pool *pool)
 /* --- pgbouncer.c --------------------------------------------------------------------------------
  */
 
-/* "closing because: REASON" of a client (side 'C') or a server ('S') at this socket. */
+/* Logs "closing because: REASON" for a client (side 'C') or a server connection (side 'S'). */
 void pgbouncer_log_closing(struct world *world, uint32_t id, char side, uint32_t row,
                            const char *reason);
-/* The same of a client that is told so.  Many are at once: equal lines are counted. */
+/* Logs the same for a client that receives an error. Many clients fail at once, so identical
+ * lines are counted instead of repeated. */
 void pgbouncer_log_refusal(struct world *world, uint32_t id, uint32_t row, const char *reason);
 void pgbouncer_log(struct world *world, uint32_t id, char side, uint32_t row, const char *words);
 uint64_t pgbouncer_longest_wait(const struct world *world, uint32_t id);
-/* Gives free connections to the clients that wait, and gets more.  After all that happens. */
+/* Assigns idle connections to waiting clients, and opens more if needed. Call it after every
+ * event. */
 void pgbouncer_settle(struct world *world, uint32_t id);
 
 /* --- pgbouncer_clients.c ------------------------------------------------------------------------
@@ -137,9 +140,9 @@ void pgbouncer_settle(struct world *world, uint32_t id);
 void pgbouncer_accept(struct world *world, uint32_t id);
 void pgbouncer_client_socket(struct world *world, uint32_t id, uint32_t row,
                              enum socket_event what);
-/* It has waited longest, and a connection is idle. */
+/* Serves the client that has waited longest. A server connection must be idle. */
 void pgbouncer_client_serve(struct world *world, uint32_t id, uint32_t row);
-/* `error`: what it is told, or SQL_FINE.  `reason`: for the log, or NULL. */
+/* `error` is sent to the client unless it is SQL_FINE. `reason` is logged unless it is NULL. */
 void pgbouncer_client_close(struct world *world, uint32_t id, uint32_t row, enum sql_error error,
                             const char *reason);
 
@@ -153,10 +156,10 @@ void pgbouncer_server_move(struct world *world, uint32_t id, uint32_t row,
                            enum pgbouncer_state state);
 void pgbouncer_server_test(struct world *world, uint32_t id, uint32_t row, enum sql_type question);
 void pgbouncer_server_release(struct world *world, uint32_t id, uint32_t row);
-/* Its client goes, too, and is told `error`. */
+/* Also closes the connection's client, and sends it `error`. */
 void pgbouncer_server_close(struct world *world, uint32_t id, uint32_t row, enum sql_error error,
                             const char *reason);
-/* Each is closed as soon as no client has it. */
+/* Marks every server connection to be closed as soon as no client is using it. */
 void pgbouncer_servers_retire(struct world *world, uint32_t id);
 void pgbouncer_servers_tend(struct world *world, uint32_t id);
 

@@ -1,4 +1,4 @@
-/* `tell PGBOUNCER`: its admin console, as psql prints it. */
+/* PgBouncer's admin console (`tell PGBOUNCER`), with output formatted as psql prints it. */
 #include <string.h>
 
 #include "sim/net/tcp/tcp.h"
@@ -7,7 +7,7 @@
 #define COLUMNS_MOST 12
 #define CELL_BYTES   NAME_BYTES
 
-/* --- tables ----------------------------------------------------------------------------------- */
+/* --- Table formatting ------------------------------------------------------------------------- */
 
 struct cells {
     char at[COLUMNS_MOST][CELL_BYTES];
@@ -37,7 +37,8 @@ static void number_put(struct cells *cells, uint64_t number)
 
 struct table {
     const char *name, *heads;
-    /* Fills in row `i`, from 1, or leaves it empty.  False: there are no more. */
+    /* Fills in row `i` (from 1), or leaves it empty to skip it. Returns false after the last
+     * row. */
     bool (*row)(const struct world *world, uint32_t id, uint32_t i, struct cells *cells);
 };
 
@@ -179,7 +180,8 @@ static bool config_row(const struct world *world, uint32_t id, uint32_t i, struc
 {
     if (i == PGBOUNCER_PARAMETERS)
         return false;
-    words_put(cells, pgbouncer_parameters[i].name); /* the first, `to`, is of the database */
+    /* Index 0 is skipped because `to` is a setting of the database. */
+    words_put(cells, pgbouncer_parameters[i].name);
     setting_put(world, id, i, cells);
     words_put(cells, "yes");
     return true;
@@ -193,7 +195,7 @@ static bool version_row(const struct world *world, uint32_t id, uint32_t i, stru
     return i == 1;
 }
 
-/* Columns that are always 0 here, or say the time of day, are left out. */
+/* Columns that are always 0 in the simulation or that show the time of day are omitted. */
 static const struct table tables[] = {
     {"POOLS",
      "database user cl_active cl_waiting sv_active sv_idle sv_used sv_tested sv_login maxwait "
@@ -207,9 +209,9 @@ static const struct table tables[] = {
     {"CONFIG", "key value changeable", config_row},
     {"VERSION", "version", version_row}};
 
-/* --- changes ---------------------------------------------------------------------------------- */
+/* --- Commands that change state --------------------------------------------------------------- */
 
-/* As there, it lasts until the next start. */
+/* As in the real PgBouncer, the change lasts until the next start. */
 static void set(struct world *world, uint32_t id, const char *key, const char *words,
                 struct text *answer)
 {
@@ -237,7 +239,7 @@ static void pause_set(struct world *world, uint32_t id, bool pause, struct text 
     pgbouncer_servers_tend(world, id);
 }
 
-/* The words of the line; = ; and quotes only part them. */
+/* The tokens of a command. Equals signs, semicolons and quotes only act as separators. */
 struct statement {
     char words[4][CELL_BYTES];
     unsigned count;

@@ -1,9 +1,11 @@
-/* PgBouncer's clients: their login, their questions, and their wait for a connection. */
+/*
+ * Handles PgBouncer's clients: their login, their queries, and their wait for a server connection.
+ */
 #include "sim/net/connector.h"
 #include "sim/net/payload.h"
 #include "sim/pool/pgbouncer.h"
 
-#define PROOFS 2 /* SCRAM, as with PostgreSQL itself */
+#define PROOFS 2 /* SCRAM takes two proofs, as with PostgreSQL itself. */
 
 static struct row_links links_of(const struct world *world, uint32_t id)
 {
@@ -75,7 +77,7 @@ void pgbouncer_accept(struct world *world, uint32_t id)
     }
 }
 
-/* --- the login -------------------------------------------------------------------------------- */
+/* --- Login ------------------------------------------------------------------------------------ */
 
 static void welcome(struct world *world, uint32_t id, uint32_t row)
 {
@@ -86,7 +88,8 @@ static void welcome(struct world *world, uint32_t id, uint32_t row)
     tcp_send(world, client->socket, id, &ready);
 }
 
-/* PgBouncer answers by itself, with what the database said at the first login. */
+/* PgBouncer handles the login itself, using what the database sent during the first server
+ * login. */
 static void login_step(struct world *world, uint32_t id, uint32_t row, const struct message *step)
 {
     struct pgbouncer *bouncer = pgbouncer_of(world, id);
@@ -108,9 +111,10 @@ static void login_step(struct world *world, uint32_t id, uint32_t row, const str
     }
 }
 
-/* --- questions -------------------------------------------------------------------------------- */
+/* --- Queries ---------------------------------------------------------------------------------- */
 
-/* It goes to the process that works for the key's client now, on a connection of its own. */
+/* Forwards a cancel request, on a new connection, to the backend that currently serves the key's
+ * client. */
 static void cancel(struct world *world, uint32_t id, uint64_t key)
 {
     uint32_t row = (uint32_t)key;
@@ -161,7 +165,7 @@ static void ask(struct world *world, uint32_t id, uint32_t row, const struct mes
     }
 }
 
-/* A client that waits is not read. */
+/* PgBouncer does not read from a waiting client. */
 static void client_read(struct world *world, uint32_t id, uint32_t row)
 {
     const struct pgbouncer_client *client = pgbouncer_client(world, id, row);

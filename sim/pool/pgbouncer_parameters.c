@@ -1,4 +1,4 @@
-/* The tables of the kind `pgbouncer`: its parameters and its metrics. */
+/* The parameter and metric tables of the `pgbouncer` component. */
 #include "sim/pool/pgbouncer.h"
 
 #define YEAR_NS          (365 * 86400 * SECOND_NS)

@@ -1,4 +1,7 @@
-/* PgBouncer's connections to the database: opened one at a time, lent, tested and closed. */
+/*
+ * Manages PgBouncer's server connections: opens them one at a time, lends them to clients, checks
+ * them and closes them.
+ */
 #include "sim/net/connector.h"
 #include "sim/pool/pgbouncer.h"
 
@@ -51,7 +54,7 @@ void pgbouncer_server_close(struct world *world, uint32_t id, uint32_t row, enum
     pgbouncer_client_close(world, id, server.client, error, reason);
 }
 
-/* --- opening ---------------------------------------------------------------------------------- */
+/* --- Opening connections ---------------------------------------------------------------------- */
 
 static bool has_room(const struct world *world, uint32_t id)
 {
@@ -77,7 +80,7 @@ void pgbouncer_server_launch(struct world *world, uint32_t id)
     if (before != 0 && before != to) /* PgBouncer closes its connections to the old address. */
         pgbouncer_servers_retire(world, id);
     if (pool->counts[SERVER_LOGIN] != 0)
-        return; /* Retiring them has already opened one for min_pool_size. */
+        return; /* Retiring the old connections has already opened a new one for min_pool_size. */
     uint32_t row = rows_take(&world->region, &pool->servers, sizeof(struct pgbouncer_server));
     if (row == 0)
         return;
@@ -91,7 +94,7 @@ void pgbouncer_server_launch(struct world *world, uint32_t id)
         tcp_set_cookie(world, socket, id, (uint64_t)PGBOUNCER_SERVER << 32 | row);
 }
 
-/* Clients that wait for the very first login get the database's own error. */
+/* Clients that are waiting for the very first server login receive the database's own error. */
 static void login_refused(struct world *world, uint32_t id, uint32_t row, enum sql_error error)
 {
     const struct pgbouncer_pool *pool = pgbouncer_pool(world, id);
@@ -123,9 +126,10 @@ static void login_step(struct world *world, uint32_t id, uint32_t row, const str
     pgbouncer_server_release(world, id, row);
 }
 
-/* --- lending ---------------------------------------------------------------------------------- */
+/* --- Lending connections ---------------------------------------------------------------------- */
 
-/* They are closed one by one, so that the whole pool does not go at once. */
+/* Returns true if the connection should be closed now for its age. The closes are spread out, so
+ * that the whole pool does not reconnect at once. */
 static bool retires(struct world *world, uint32_t id, uint32_t row)
 {
     struct pgbouncer_pool *pool = pgbouncer_pool(world, id);
@@ -147,7 +151,8 @@ void pgbouncer_server_test(struct world *world, uint32_t id, uint32_t row, enum 
         pgbouncer_server_close(world, id, row, SQL_FINE, "test query failed");
 }
 
-/* Only a session's end clears what a client left on the connection (server_reset_query). */
+/* Only session mode clears the state that a client has left on the connection
+ * (server_reset_query). */
 void pgbouncer_server_release(struct world *world, uint32_t id, uint32_t row)
 {
     struct pgbouncer_server *server = pgbouncer_server(world, id, row);
@@ -211,9 +216,9 @@ void pgbouncer_server_socket(struct world *world, uint32_t id, uint32_t row, enu
     }
 }
 
-/* --- tending ---------------------------------------------------------------------------------- */
+/* --- Periodic maintenance --------------------------------------------------------------------- */
 
-/* Why an unused connection goes now; NULL: it stays. */
+/* Returns the reason to close an unused connection now, or NULL to keep it. */
 static const char *reason_to_go(struct world *world, uint32_t id, uint32_t row)
 {
     const struct pgbouncer_pool *pool = pgbouncer_pool(world, id);

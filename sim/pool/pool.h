@@ -1,16 +1,19 @@
 /*
- * How a client, a server or a worker asks SQL databases: the driver, and a pool of connections for
- * each database, by HikariCP's rules.
+ * SQL access for clients, servers and workers: a driver, and one connection pool per database that
+ * follows HikariCP's rules.
  *
- * The owner
- *  - has a `struct pools` as the FIRST member of its state, and calls pools_init when it is added;
- *  - has POOL_PARAMETER_ROWS and POOL_METRIC_ROWS in its tables (sim/pool/pool_parameters.h);
- *  - names its databases with pools_use when its process starts and after each change of a setting,
- *    and calls pools_gone when the process is gone;
- *  - passes on its sockets and the pools' one event number, also while it is paused;
- *  - after each event, socket, signal and change, unless it is paused or stands still:
- *        while (pools_next(world, id, &end)) { the call of end.caller is over }
- *    Nothing calls the owner back, and it may ask again inside that loop.
+ * The component that owns the pools must:
+ * - have a `struct pools` as the FIRST member of its state, and call pools_init when it is added;
+ * - include POOL_PARAMETER_ROWS and POOL_METRIC_ROWS in its tables (sim/pool/pool_parameters.h);
+ * - name its databases with pools_use when its process starts and after every change of a setting,
+ *   and call pools_process_exited when the process exits;
+ * - forward its socket events and the pools' single event number, even while it is paused;
+ * - collect finished calls after every event, socket event, signal and change, unless it is paused
+ *   or stalled:
+ *
+ *       while (pools_next(world, id, &end)) { the call of end.caller has finished }
+ *
+ * The pools never call back into the owner, which may submit new calls inside that loop.
  */
 #ifndef SIM_POOL_POOL_H
 #define SIM_POOL_POOL_H
@@ -22,7 +25,7 @@
 #include "sim/ledger/requests.h"
 #include "sim/machine/machine.h"
 
-/* The order of the shared rows of parameters, from the owner's first one on. */
+/* The order of the shared parameters, relative to the owner's `first_parameter`. */
 enum pool_parameter {
     POOL_RULES,
     POOL_MAXIMUM_SIZE,
@@ -35,7 +38,9 @@ enum pool_parameter {
     POOL_LEAK_THRESHOLD,
     POOL_SOCKET_TIMEOUT,
     POOL_LEAK,
-    POOL_TABLE, /* from here on they are of the program, and give a client no pool */
+    /* This and later parameters describe the application, so setting them does not give a client
+     * a pool. */
+    POOL_TABLE,
     POOL_QUERY_TIME,
     POOL_IN_TRANSACTION,
     POOL_AUTOCOMMIT,
@@ -47,41 +52,42 @@ enum pool_rules {
     POOL_HIKARI,
     POOL_PLAIN,
     POOL_NONE,
-    POOL_OWN /* no word of `pool=`: a client's own connections */
+    POOL_OWN /* Not a value of `pool=`. It stands for a client's own connections. */
 };
 /* POOL_VALIDATE borrows a connection only to call isValid(), as a health check does. */
 enum pool_op { POOL_SELECT, POOL_INSERT, POOL_UPDATE, POOL_TRANSFER, POOL_VALIDATE, POOL_LEASE };
 #define POOL_OP_WORDS "select|insert|update|transfer"
 
-/* All pools of a part.  The counters outlive its process. */
+/* All pools of a component. The counters survive a restart of its process. */
 struct pools {
-    struct mitigations cures; /* first: mitigations_of */
+    struct mitigations cures; /* Must be the first member, for mitigations_of. */
     uint64_t active, idle, pending;
     uint64_t timeouts, sql_errors, deadlocks, lock_timeouts, stale;
     uint64_t connected, connects, connect_failures;
-    uint32_t to_do;           /* 1: pools_next has work */
-    uint32_t serial;          /* of the last timer */
-    uint16_t first_parameter; /* of the owner's rows */
+    uint32_t to_do;           /* 1 if pools_next has work to do. */
+    uint32_t serial;          /* The serial number of the most recent timer. */
+    uint16_t first_parameter; /* The index of POOL_PARAMETER_ROWS in the owner's table. */
     uint16_t connect_parameter;
     uint8_t event;
-    uint8_t own;     /* the owner's choice of enum pool_rules + 1; 0: as `pool=` says */
-    uint16_t named;  /* pools of pools_use; those of read_from follow */
-    uint32_t turn;   /* among those of read_from */
-    uint32_t opened; /* numbers its connections */
+    uint8_t own;     /* The enum pool_rules chosen by the owner, plus 1, or 0 to follow `pool=`. */
+    uint16_t named;  /* The number of pools from pools_use. The pools of read_from follow them. */
+    uint32_t turn;   /* The round-robin counter for the read_from pools. */
+    uint32_t opened; /* The number of connections opened so far. */
     struct vector each, due, errors;
     struct vector required; /* The targets of leases, whose pools follow the standbys. */
     struct vector kept;     /* For each view, the lease that holds its connection, or 0. */
     struct rows lines, calls;
     struct row_list ended;
-    struct row_list answered; /* Leases that have news for pools_next_lease. */
-    ref written;              /* rows that it wrote, for `stale` */
+    struct row_list answered; /* Leases that have a result for pools_next_lease. */
+    ref written;              /* The rows that the component has written, for the `stale` metric. */
     uint32_t written_count, written_limit;
     uint16_t table;
-    uint16_t keepalive; /* the owner may set these options of new sockets (struct tcp_options) */
+    /* The owner may set this and the related options for new sockets (struct tcp_options). */
+    uint16_t keepalive;
     uint32_t keepcnt, standbys;
     uint64_t keepidle_ns, keepintvl_ns, user_timeout_ns;
     struct stream keys, chance;
-    struct meter active_meter; /* of `active`, in thousandths; see POOL_MEAN_SECONDS */
+    struct meter active_meter; /* Averages `active`, in thousandths. See POOL_MEAN_SECONDS. */
 };
 
 /* A meter averages over one second, so `active_meter` gets a clock that is this much slower. */
@@ -93,36 +99,40 @@ static inline struct pools *pools_of(const struct world *world, uint32_t id)
     return component_state(world, id);
 }
 
-/* Does it answer SQL: a database, or a pgbouncer?  0 does not. */
+/* Returns true if the component accepts SQL, that is, if it is a database or a PgBouncer.
+ * Returns false for 0. */
 bool pools_can_ask(const struct world *world, uint32_t part);
 
-/* --- the owner's life ------------------------------------------------------------------------- */
+/* --- Owner lifecycle -------------------------------------------------------------------------- */
 
-/* Places in its table of POOL_PARAMETER_ROWS and of connect_timeout; a number for its events. */
+/* `first_parameter` and `connect_parameter` are the indexes of POOL_PARAMETER_ROWS and
+ * connect_timeout in the owner's table. `event` is the event number reserved for the pools. */
 void pools_init(struct world *world, uint32_t id, unsigned first_parameter,
                 unsigned connect_parameter, uint8_t event);
-/* For its check, with all of its values. */
+/* Validates the pool parameters. The owner's check function passes all of its values. */
 bool pools_check(struct world *world, uint32_t id, const uint64_t *values, unsigned first_parameter,
                  struct error *error);
 
-/* The same, of one of its databases: only PostgreSQL has synchronous_commit. */
+/* Validates the parameters against one database, because only PostgreSQL has synchronous_commit. */
 bool pools_check_level(const struct world *world, uint32_t database, const uint64_t *values,
                        unsigned first_parameter, struct error *error);
 
 struct pool_target {
     char name[NAME_BYTES];
-    uint32_t size; /* 0: maximumPoolSize */
+    uint32_t size; /* 0 means maximumPoolSize. */
 };
-/* Its databases from now on, and its settings are read again; cheap when nothing changed.  A name
- * that comes twice has one pool.  Callers that wait for a database whose place another one took go
- * there. */
+/* Sets the owner's databases and rereads its settings, which is cheap if nothing has changed. A
+ * repeated name gets a single pool. If a database replaces another at the same index, the
+ * waiting callers move to the new one. */
 void pools_use(struct world *world, uint32_t id, const struct pool_target *targets, uint32_t count);
-/* The process is gone, its sockets too.  No call is told any more. */
+/* Call this when the process and its sockets are gone. Pending calls are dropped without a
+ * result. */
 void pools_gone(struct world *world, uint32_t id);
 void pools_removed(struct world *world, uint32_t id);
 
 bool pools_hear(struct world *world, uint32_t id, uint32_t socket, enum socket_event what);
-/* False: the socket is not theirs.  Theirs have the highest bit of the cookie set. */
+/* Returns false if the socket does not belong to the pools, whose sockets have the highest bit
+ * of the cookie set. */
 static inline bool pools_socket(struct world *world, uint32_t id, uint32_t socket,
                                 enum socket_event what)
 {
@@ -130,36 +140,41 @@ static inline bool pools_socket(struct world *world, uint32_t id, uint32_t socke
 }
 void pools_event(struct world *world, uint32_t id, const struct event *event);
 
-/* --- calls: one transaction each -------------------------------------------------------------- */
+/* --- Calls, each of which is one transaction -------------------------------------------------- */
 
 struct pool_ask {
-    const char *to;  /* a name of pools_use; NULL: the first */
-    uint32_t caller; /* the owner's number for it, not 0 */
+    const char *to;  /* A name passed to pools_use, or NULL for the first one. */
+    uint32_t caller; /* The owner's nonzero identifier for the call. */
     enum pool_op op;
-    uint64_t keys; /* rows are drawn from so many; 0: unique */
-    bool keyed;    /* the first row is not drawn: it is `key` */
+    uint64_t keys; /* The number of rows to choose from, or 0 for unique keys. */
+    bool keyed;    /* Use `key` as the first row instead of a random one. */
     uint64_t key;
-    /* 0: the pool numbers a write and tells ledger and trace how it ended; else the owner does. */
+    /* If this is 0, the pool numbers the write and reports its outcome to the ledger and the
+     * trace. Otherwise the owner does both. */
     uint64_t write;
-    uint32_t value_bytes; /* of a row that it writes; 0: 100 */
-    bool reads_later; /* a select of the owner follows; else with read_from a write is read back */
-    struct origin origin; /* Of a write that the pool numbers, which makes duplicates visible. */
-    uint32_t view;        /* See pools_end_view. */
+    uint32_t value_bytes; /* The size of a written row. 0 means 100 bytes. */
+    /* The owner will send its own select. Otherwise, with read_from, the pool reads each write
+     * back. */
+    bool reads_later;
+    /* The origin of a write that the pool numbers, used to detect duplicates. */
+    struct origin origin;
+    uint32_t view; /* See pools_end_view. */
 };
-/* Its number until pools_next has told its end; 0: the region is full. */
+/* Starts a call and returns its number, which is valid until pools_next reports the result.
+ * Returns 0 if the region is full. */
 uint32_t pools_ask(struct world *world, uint32_t id, const struct pool_ask *ask);
-/* The owner waits no longer, and is not told.  A connection that works for the call is closed; or,
- * with `goes_on`, stays taken until the transaction is over, as a thread does that reads a socket.
- */
+/* Abandons a call, so the owner gets no result. A connection that is running the call is closed.
+ * With `goes_on`, it instead stays in use until the transaction ends, as it does when a thread
+ * is blocked reading the socket. */
 void pools_give_up(struct world *world, uint32_t id, uint32_t call, bool goes_on);
 
 struct pool_end {
     uint32_t caller;
-    uint32_t why; /* enum refusal; 0: it went well.  REFUSED_TIMED_OUT: socketTimeout */
-    uint32_t to;  /* who answered */
+    uint32_t why; /* enum refusal, or 0 on success. REFUSED_TIMED_OUT means socketTimeout. */
+    uint32_t to;  /* The component that responded. */
     uint64_t key, write;
-    uint64_t place; /* for ledger_ack */
-    uint64_t seen;  /* Of a select: the last write of the row that it read. */
+    uint64_t place; /* The position to pass to ledger_ack. */
+    uint64_t seen;  /* For a select, the last write to the row that it read. */
 };
 bool pools_work(struct world *world, uint32_t id, struct pool_end *end);
 static inline bool pools_next(struct world *world, uint32_t id, struct pool_end *end)
@@ -167,9 +182,9 @@ static inline bool pools_next(struct world *world, uint32_t id, struct pool_end 
     return pools_of(world, id)->to_do != 0 && pools_work(world, id, end);
 }
 
-/* With open-in-view, the owner gives each request in progress a small number from 1, its view.  The
- * first connection of a call or lease with that view serves the request's later ones too, and only
- * this function returns it to the pool.  The view 0 keeps nothing. */
+/* With open-in-view, the owner gives each request in progress a small number from 1, called its
+ * view. The first connection of a call or lease with that view also serves the request's later
+ * calls, and only this function returns it to the pool. View 0 keeps no connection. */
 void pools_release_kept(struct world *world, uint32_t id, uint32_t view);
 static inline void pools_end_view(struct world *world, uint32_t id, uint32_t view)
 {
@@ -177,7 +192,8 @@ static inline void pools_end_view(struct world *world, uint32_t id, uint32_t vie
         pools_release_kept(world, id, view);
 }
 
-/* The standbys of read_from, from 0 on, for leads_to and depends; 0: there are no more. */
+/* Returns the `i`th standby of read_from (from 0), or 0 after the last. Used for leads_to and
+ * depends. */
 uint32_t pools_standby(const struct world *world, uint32_t id, uint32_t i);
 
 #endif

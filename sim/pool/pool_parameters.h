@@ -1,4 +1,4 @@
-/* The rows that client, server and worker share in their tables of parameters and metrics. */
+/* The pool parameters and metrics that clients, servers and workers include in their tables. */
 #ifndef SIM_POOL_POOL_PARAMETERS_H
 #define SIM_POOL_POOL_PARAMETERS_H
 
@@ -8,7 +8,7 @@
 #define POOL_SIZE_MOST 100000
 
 /* clang-format off */
-/* POOL_PARAMETERS rows from the place `first` on. */
+/* Defines POOL_PARAMETERS entries, starting at index `first`. */
 #define POOL_PARAMETER_ROWS(first)                                                                 \
     [(first) + POOL_RULES] = {"pool", UNIT_CHOICE, 0, 0, "hikari", "hikari|plain|no", true,        \
         "Database connection pool. hikari is HikariCP, plain reuses connections without "          \
@@ -71,7 +71,7 @@
         "읽기를 라운드 로빈으로 분산할 스탠바이. 쓰기만 하는 워크로드는 방금 쓴 행을 여기서 "      \
         "다시 읽습니다"}
 
-/* The row of a server and of a worker; a client has one of its own. */
+/* The entry for servers and workers. A client defines its own. */
 #define POOL_CONNECT_TIMEOUT_ROW                                                                   \
     {"connect_timeout", UNIT_DURATION, 0, POOL_YEAR_MS * MS_NS, "10s", NULL, true,                 \
      "Timeout for connecting to a database. 0s disables it",                                       \

@@ -1,4 +1,6 @@
-/* What the files of the pool share: pools, their connections (lines), and calls. */
+/*
+ * Internal state of the SQL pool: the pools, their connections (struct pool_line), and the calls.
+ */
 #ifndef SIM_POOL_POOL_STATE_H
 #define SIM_POOL_POOL_STATE_H
 
@@ -9,53 +11,55 @@
 #define POOL_COOKIE (1ull << 63)
 
 enum pool_timer_kind {
-    TIMER_WAIT,      /* of a call: connectionTimeout */
-    TIMER_LINE,      /* of a line: what it waits for now */
+    TIMER_WAIT,      /* A call's connectionTimeout. */
+    TIMER_LINE,      /* The deadline of whatever a connection is currently waiting for. */
     TIMER_LIFE,      /* maxLifetime */
     TIMER_KEEPALIVE, /* keepaliveTime */
     TIMER_LEAK,      /* leakDetectionThreshold */
-    TIMER_ADDER,     /* of a pool: the thread that connects sleeps */
-    TIMER_HOUSE      /* the housekeeper */
+    TIMER_ADDER,     /* The sleep of a pool's connection adder thread. */
+    TIMER_HOUSE      /* The next run of a pool's housekeeper. */
 };
-/* One that fired may wait for a paused process: the serial tells whether it still counts. */
+/* A timer that has fired may have to wait for a paused process, so its serial number shows
+ * whether it is still valid. */
 struct pool_timer {
     event_id event;
-    uint32_t serial; /* 0: it does not run */
+    uint32_t serial; /* 0 if the timer is not running. */
     uint32_t unused;
 };
 
-/* What went wrong. */
+/* The kinds of failure. */
 enum trouble_kind {
     TROUBLE_NONE,
-    TROUBLE_ANSWER,  /* the database's error */
-    TROUBLE_BROKEN,  /* the connection ended */
-    TROUBLE_GONE,    /* it had ended before the statement: MariaDB tells the two apart */
-    TROUBLE_IDLED,   /* the same, after a rest that was longer than wait_timeout */
-    TROUBLE_SILENT,  /* socketTimeout */
-    TROUBLE_REFUSED, /* no connection */
+    TROUBLE_ANSWER, /* The database returned an error. */
+    TROUBLE_BROKEN, /* The connection was lost. */
+    /* The connection was lost before the statement was sent, which MariaDB reports differently. */
+    TROUBLE_GONE,
+    TROUBLE_IDLED,   /* The same, after the connection was idle for longer than wait_timeout. */
+    TROUBLE_SILENT,  /* socketTimeout expired. */
+    TROUBLE_REFUSED, /* The connection was refused. */
     TROUBLE_NO_CONNECTION,
-    TROUBLE_NOT_AVAILABLE /* connectionTimeout */
+    TROUBLE_NOT_AVAILABLE /* connectionTimeout expired. */
 };
 struct trouble {
     uint16_t kind;    /* enum trouble_kind */
     uint16_t dialect; /* enum sql_dialect */
-    uint32_t error;   /* enum sql_error of TROUBLE_ANSWER */
+    uint32_t error;   /* enum sql_error, for TROUBLE_ANSWER. */
 };
 
-/* A trouble with the figures of its message; in pools.errors with how often it came. */
+/* A failure and the numbers in its message. In pools.errors, `count` is the number of
+ * occurrences. */
 struct exception {
     struct trouble trouble;
     uint32_t to, rules, table;
-    uint32_t number;                      /* of the connection */
-    uint32_t pool, active, idle, waiting; /* of TROUBLE_NOT_AVAILABLE */
+    uint32_t number;                      /* The connection's number. */
+    uint32_t pool, active, idle, waiting; /* For TROUBLE_NOT_AVAILABLE. */
     uint64_t waited_ms, sent_ms;
     uint64_t figures_ns, count;
 };
 
 enum adder_state { ADDER_RESTS, ADDER_CONNECTS, ADDER_SLEEPS };
 
-/* The pool for one database; told by its place + 1. */
-/* A time that HikariCP goes by, and the setting that it came from. */
+/* The effective value of a HikariCP time setting, and the value that was configured. */
 struct pool_limit {
     uint64_t ms, written_ms;
 };
@@ -64,65 +68,69 @@ struct sql_pool {
     char name[NAME_BYTES];
     uint32_t rules; /* enum pool_rules */
     uint32_t size;
-    uint32_t total; /* lines that count against its size */
+    uint32_t total; /* The number of connections that count against `size`. */
     uint32_t idle_count, waiting_count;
-    uint32_t returned; /* 1: a line came back, and who waits for it has not woken up yet */
+    /* 1 if a connection was returned and the waiting thread has not woken up yet. */
+    uint32_t returned;
     struct row_list idle, waiting;
     uint32_t adder;   /* enum adder_state */
-    uint32_t tasks;   /* connections that the adder was asked for */
-    uint32_t dialect; /* of its database, when that was last seen */
-    uint32_t started; /* 1: it has made a connection */
+    uint32_t tasks;   /* The number of connections requested from the adder. */
+    uint32_t dialect; /* The last known dialect of the database. */
+    uint32_t started; /* 1 once the pool has opened a connection. */
     uint64_t backoff_ns;
-    struct pool_limit life, keepalive, leak, rest; /* rest: idleTimeout */
+    struct pool_limit life, keepalive, leak, rest; /* `rest` is idleTimeout. */
     uint64_t housekept_ns;
     struct pool_timer sleep, house;
-    struct trouble failure; /* the last one of connecting or testing */
+    struct trouble failure; /* The last failure to connect or to validate. */
     struct busy_time busy;
 };
 
 struct pool_line {
-    uint32_t before, after; /* among the idle */
-    uint32_t pool;          /* 0: its pool was replaced; it is closed when it comes back */
-    uint32_t socket;        /* 0: nobody was there, or it has ended */
+    uint32_t before, after; /* Links in the idle list. */
+    /* 0 if the pool was replaced, in which case the connection is closed on return. */
+    uint32_t pool;
+    uint32_t socket; /* 0 if the target did not exist or the connection has ended. */
     uint32_t to, call;
     uint32_t number;
-    uint8_t state;   /* enum pool_line_state; 0 free */
-    uint8_t awaits;  /* 1: an answer */
-    uint8_t evicted; /* 1: it is closed when it comes back */
-    uint8_t open;    /* 1: it counts as connected */
+    uint8_t state;   /* enum pool_line_state, or 0 if the slot is free. */
+    uint8_t awaits;  /* 1 while waiting for a response. */
+    uint8_t evicted; /* 1 if the connection is to be closed on return. */
+    uint8_t open;    /* 1 if it counts toward `connected`. */
     uint16_t dialect;
-    uint16_t rules;        /* enum pool_rules */
-    uint32_t warned;       /* 1: of a leak */
-    struct trouble ending; /* the other side ended it; nobody has looked yet */
+    uint16_t rules;  /* enum pool_rules */
+    uint32_t warned; /* 1 after a leak warning has been logged. */
+    /* The error with which the database closed the connection, not yet seen by a caller. */
+    struct trouble ending;
     uint64_t born_ns, since_ns;
-    uint64_t used_ns; /* when it last came back */
+    uint64_t used_ns; /* When the connection was last returned. */
     uint64_t sent_ns, heard_ns;
     struct pool_timer timer, life, keepalive, leak;
 };
 
 enum pool_call_state { CALL_IS_FREE, CALL_IS_WAITING, CALL_HAS_LINE, CALL_IS_OVER };
 struct pool_call {
-    uint32_t before, after; /* among the waiting, or the ended */
-    uint32_t caller;        /* 0: nobody is told */
+    uint32_t before, after; /* Links in the list of waiting or ended calls. */
+    uint32_t caller;        /* 0 if no caller expects the result. */
     uint32_t pool, line;
-    uint32_t home;      /* the pool that it was meant for; a standby may answer */
+    uint32_t home;      /* The pool that the call was addressed to. A standby may serve it. */
     uint16_t table;     /* The table of a lease's last statement. */
     uint16_t has_news;  /* The lease is in the list `answered`. */
     uint8_t state;      /* enum pool_call_state */
     uint8_t op;         /* enum pool_op */
-    uint8_t step;       /* statements that were answered */
-    uint8_t numbers;    /* 1: the pool keeps the ledger for it */
-    uint8_t keyed;      /* 1: it has its first row */
-    uint8_t reads_back; /* 1: after its OK */
-    uint8_t undoes;     /* 1: a statement failed, ROLLBACK is under way */
-    uint8_t commits;    /* 1: its transaction ends with a COMMIT */
+    uint8_t step;       /* The number of statements that have completed. */
+    uint8_t numbers;    /* 1 if the pool numbers the write and updates the ledger. */
+    uint8_t keyed;      /* 1 if the key of the first row was given. */
+    uint8_t reads_back; /* 1 if the row is read back after the write is acknowledged. */
+    uint8_t undoes;     /* 1 while ROLLBACK is in progress after a failed statement. */
+    uint8_t commits;    /* 1 if the transaction ends with an explicit COMMIT. */
     uint32_t why, to, value_bytes;
     uint32_t view, unused; /* See pools_end_view. */
     union {
         struct {
             uint64_t keys, key, second_key, write, place, seen;
             struct origin origin;
-            uint64_t expected; /* of a select: its part's last acked write of the row */
+            /* For a select, the component's last acknowledged write to the row. */
+            uint64_t expected;
         };
         struct lease_answer answer;
     };
@@ -163,55 +171,61 @@ static inline const char *pool_setting_text(const struct world *world, uint32_t 
 
 /* --- pools.c ---------------------------------------------------------------------------------- */
 
-/* Replaces what the timer was set to. */
+/* Starts the timer, replacing any earlier deadline. */
 void pool_timer_set(struct world *world, uint32_t id, struct pool_timer *timer,
                     enum pool_timer_kind kind, uint32_t row, uint64_t delay_ns);
 void pool_timer_stop(struct world *world, struct pool_timer *timer);
-uint32_t pool_for_name(const struct world *world, uint32_t id, const char *name); /* 0: none */
+/* Returns 0 if there is no such pool. */
+uint32_t pool_for_name(const struct world *world, uint32_t id, const char *name);
 /* Finds or opens the pool for a lease.  Returns 0 if the region is full. */
 uint32_t pool_require(struct world *world, uint32_t id, const char *name);
-/* The pool of read_from whose turn it is for a select that was meant for `pool`; or `pool`. */
+/* Picks the next read_from pool, round robin, for a select addressed to `pool`. Returns `pool`
+ * if no standby is suitable. */
 uint32_t pool_for_reading(struct world *world, uint32_t id, uint32_t pool);
 
-/* --- checkout.c: who gets which connection -----------------------------------------------------
- */
+/* --- checkout.c: lending connections to calls ------------------------------------------------- */
 
 void lending_wait(struct world *world, uint32_t id, uint32_t call);
-void lending_leave(struct world *world, uint32_t id, uint32_t call); /* it waits no more */
+/* Removes the call from the wait queue. */
+void lending_leave(struct world *world, uint32_t id, uint32_t call);
 void lending_settle(struct world *world, uint32_t id, uint32_t pool);
 void lending_time_out(struct world *world, uint32_t id, uint32_t call);
 void lending_connected(struct world *world, uint32_t id, uint32_t line);
 void lending_tested(struct world *world, uint32_t id, uint32_t line);
-/* It could not be made, failed its test, or broke: it is closed. */
+/* Closes a connection that could not be opened, failed validation, or broke. */
 void lending_failed(struct world *world, uint32_t id, uint32_t line, struct trouble trouble);
-void lending_return(struct world *world, uint32_t id, uint32_t line); /* its call is over */
+/* Takes a connection back after its call has finished. */
+void lending_return(struct world *world, uint32_t id, uint32_t line);
 void lending_rest(struct world *world, uint32_t id, uint32_t line);
 
-/* --- hikari.c: the pool's own threads --------------------------------------------------------- */
+/* --- hikari.c: the pool's background threads -------------------------------------------------- */
 
 void hikari_begin(struct world *world, uint32_t id, uint32_t pool);
-void hikari_fill(struct world *world, uint32_t id, uint32_t pool); /* up to minimumIdle */
-void hikari_want(struct sql_pool *pool);                           /* somebody waits */
+/* Requests connections up to minimumIdle. */
+void hikari_fill(struct world *world, uint32_t id, uint32_t pool);
+void hikari_want(struct sql_pool *pool); /* Called when a caller waits. */
 void hikari_add(struct world *world, uint32_t id, uint32_t pool);
 void hikari_added(struct world *world, uint32_t id, uint32_t pool, bool made);
-void hikari_age(struct world *world, uint32_t id, uint32_t line); /* sets the timers of its age */
+/* Sets the connection's maxLifetime and keepaliveTime timers. */
+void hikari_age(struct world *world, uint32_t id, uint32_t line);
 void hikari_keep_house(struct world *world, uint32_t id, uint32_t pool);
 void hikari_retire(struct world *world, uint32_t id, uint32_t line);
 void hikari_keep_alive(struct world *world, uint32_t id, uint32_t line);
 
-/* --- hikari_limits.c: the settings that it goes by -------------------------------------------- */
+/* --- hikari_limits.c: effective settings ------------------------------------------------------ */
 
-/* True: the timers of its lines' ages must be set again. */
+/* Returns true if the connections' maxLifetime and keepaliveTime timers must be set again. */
 bool hikari_read_limits(struct world *world, uint32_t id, uint32_t pool);
 
-/* --- driver.c: a connection ------------------------------------------------------------------- */
+/* --- driver.c: individual connections --------------------------------------------------------- */
 
-uint32_t driver_open(struct world *world, uint32_t id, uint32_t pool); /* 0: the region is full */
+/* Returns 0 if the region is full. */
+uint32_t driver_open(struct world *world, uint32_t id, uint32_t pool);
 void driver_close(struct world *world, uint32_t id, uint32_t line);
 void driver_stop_timers(struct world *world, struct pool_line *line);
-/* Keeps the lists and the gauges right. */
+/* Changes the connection's state, and updates the idle list and the gauges. */
 void driver_become(struct world *world, uint32_t id, uint32_t line, enum pool_line_state state);
-/* Waits for the answer no longer than this; 0: for ever. */
+/* Sends a message and waits up to `timeout_ns` for the response, or indefinitely if that is 0. */
 void driver_send(struct world *world, uint32_t id, uint32_t line, const struct message *message,
                  uint64_t patience_ns);
 void driver_test(struct world *world, uint32_t id, uint32_t line);
@@ -223,12 +237,13 @@ void transaction_begin(struct world *world, uint32_t id, uint32_t line);
 void transaction_go_on(struct world *world, uint32_t id, uint32_t line);
 void transaction_answered(struct world *world, uint32_t id, uint32_t line,
                           const struct message *answer);
-/* It neither waits nor has a line any more.  why: enum refusal, 0 it went well. */
+/* Ends a call that is no longer waiting and has no connection. `why` is an enum refusal, or 0 on
+ * success. */
 void transaction_end(struct world *world, uint32_t id, uint32_t call, unsigned why);
 
 /* --- lease.c ---------------------------------------------------------------------------------- */
 
-/* Queues the lease for its holder.  `answer` is NULL unless the database has answered. */
+/* Queues the lease for its holder. `answer` is NULL unless the database has responded. */
 void lease_notify(struct world *world, uint32_t id, uint32_t lease, const struct message *answer);
 void lease_forget_news(struct world *world, uint32_t id, uint32_t lease);
 
@@ -240,8 +255,7 @@ bool open_in_view_keep(struct world *world, uint32_t id, uint32_t call, uint32_t
 /* Returns true if the new call has started on the connection that its request has kept. */
 bool open_in_view_reuse(struct world *world, uint32_t id, uint32_t call);
 
-/* --- last_writes.c: the last acked write of each row
- * ---------------------------------------------- */
+/* --- last_writes.c: the last acknowledged write to each row ----------------------------------- */
 
 void written_put(struct world *world, struct pools *pools, uint64_t key, uint64_t write);
 uint64_t written_get(const struct world *world, const struct pools *pools, uint64_t key);
@@ -249,8 +263,8 @@ void written_forget(struct world *world, struct pools *pools);
 
 /* --- errors.c: exceptions and log lines ----------------------------------------------------- */
 
-/* A caller gets it as an exception: it is counted and logged.  `line` may be 0; with no `call` it
- * is only counted.  Gives the enum refusal. */
+/* Counts and logs the exception that a caller receives, and returns its enum refusal. `line` may
+ * be 0. If `call` is 0, the exception is only counted. */
 unsigned trouble_throw(struct world *world, uint32_t id, uint32_t call, uint32_t line,
                        struct trouble trouble);
 struct trouble trouble_of(const struct message *answer);
@@ -259,11 +273,12 @@ void trouble_log_invalid(struct world *world, uint32_t id, uint32_t line);
 void trouble_log_leak(struct world *world, uint32_t id, uint32_t line, bool returned);
 void trouble_log_pool(struct world *world, uint32_t id, uint32_t pool, const char *words);
 
-/* --- exceptions.c: their words ---------------------------------------------------------------- */
+/* --- exceptions.c: error messages ------------------------------------------------------------- */
 
-const char *exception_code(struct trouble trouble);  /* "40P01", "1213" */
-const char *exception_state(struct trouble trouble); /* SQLSTATE, of what ends a connection */
-/* False: the database and its own tools have no words for it. */
+const char *exception_code(struct trouble trouble); /* For example, "40P01" or "1213". */
+/* Returns the SQLSTATE of an error that ends a connection. */
+const char *exception_state(struct trouble trouble);
+/* Returns false if the database and its own tools have no message for the error. */
 bool exception_add_native(struct text *text, const struct world *world, const struct exception *e);
 void exception_add_java(struct text *text, const struct world *world, const struct exception *e);
 

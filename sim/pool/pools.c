@@ -1,4 +1,7 @@
-/* The pools of a part: which there are, their timers, and the work that the owner asks for. */
+/*
+ * Manages a component's SQL pools: creates and closes them, runs their timers, and reports finished
+ * calls to the owner.
+ */
 #include <string.h>
 
 #include "sim/ledger/ledger.h"
@@ -19,7 +22,7 @@ void pools_init(struct world *world, uint32_t id, unsigned first_parameter,
     meter_start(&pools_of(world, id)->active_meter, world->now_ns / POOL_MEAN_SECONDS);
 }
 
-/* --- settings --------------------------------------------------------------------------------- */
+/* --- Settings --------------------------------------------------------------------------------- */
 
 static bool standbys_check(const struct world *world, const char *names, uint16_t row,
                            struct error *error)
@@ -68,9 +71,10 @@ uint32_t pools_standby(const struct world *world, uint32_t id, uint32_t i)
     return component_named(world, pool_setting_text(world, id, POOL_READ_FROM), i);
 }
 
-/* --- which pools there are -------------------------------------------------------------------- */
+/* --- Creating and closing pools --------------------------------------------------------------- */
 
-/* Its connections in use finish their work, and count for no pool any more. */
+/* Closes the pool's unused connections. Those in use finish their work, but no longer belong to
+ * any pool. */
 static void pool_disown(struct world *world, uint32_t id, uint32_t pool)
 {
     struct sql_pool *p = sql_pool_at(world, id, pool);
@@ -112,7 +116,8 @@ static uint32_t pool_named(const struct world *world, uint32_t id, const char *n
     return 0;
 }
 
-/* A lease must not get a connection to another database than its table's. */
+/* Fails the waiting leases, because a lease must not get a connection to a database other than
+ * the one that has its table. */
 static void leases_turn_away(struct world *world, uint32_t id, uint32_t pool, const char *name)
 {
     const struct sql_pool *p = sql_pool_at(world, id, pool);
@@ -125,7 +130,8 @@ static void leases_turn_away(struct world *world, uint32_t id, uint32_t pool, co
     }
 }
 
-/* The next place, `pool`, is this database's.  False: the region is full. */
+/* Points the pool at index `pool` to this database, and creates the pool if necessary. Returns
+ * false if the region is full. */
 static bool pool_aim(struct world *world, uint32_t id, uint32_t pool, const struct pool_target *to)
 {
     struct pools *all = pools_of(world, id);
@@ -241,7 +247,7 @@ void pools_require(struct world *world, uint32_t id, const char *const *names, u
         pool_require(world, id, names[i]);
 }
 
-/* Of several databases each is read at its own standbys. */
+/* With several databases, a read may only go to a standby of its own database. */
 uint32_t pool_for_reading(struct world *world, uint32_t id, uint32_t pool)
 {
     struct pools *all = pools_of(world, id);
@@ -260,7 +266,7 @@ uint32_t pool_for_reading(struct world *world, uint32_t id, uint32_t pool)
     return pool;
 }
 
-/* --- timers ----------------------------------------------------------------------------------- */
+/* --- Timers ----------------------------------------------------------------------------------- */
 
 void pool_timer_stop(struct world *world, struct pool_timer *timer)
 {
@@ -342,10 +348,10 @@ static void timer_fired(struct world *world, uint32_t id, struct payload payload
     }
 }
 
-/* --- work ------------------------------------------------------------------------------------- */
+/* --- Pending work ----------------------------------------------------------------------------- */
 
-/* Ends are told before connections are handed over: who asks again at once takes part in the race.
- */
+/* Finished calls are reported before connections are handed off, so a caller that submits again
+ * immediately takes part in the handoff race. */
 bool pools_work(struct world *world, uint32_t id, struct pool_end *end)
 {
     struct pools *all = pools_of(world, id);
@@ -370,7 +376,7 @@ bool pools_work(struct world *world, uint32_t id, struct pool_end *end)
     return true;
 }
 
-/* --- the end ---------------------------------------------------------------------------------- */
+/* --- Shutdown --------------------------------------------------------------------------------- */
 
 void pools_gone(struct world *world, uint32_t id)
 {

@@ -1,16 +1,17 @@
 /*
- * A call: the statements of one transaction, one after the other.
+ * Runs a pool call, which sends the statements of one transaction in sequence.
  *
- * A single statement commits by itself.  A transfer, a pause inside, or autocommit=no make it BEGIN
- * with the first statement and COMMIT after the last; after an error it rolls back, as Spring does.
+ * A single statement uses autocommit. A transfer, a pause inside the transaction, or autocommit=no
+ * makes the call send BEGIN with the first statement and COMMIT after the last. After an error it
+ * rolls back, as Spring does.
  */
 #include "sim/ledger/ledger.h"
 #include "sim/pool/pool_state.h"
 
 #define VALUE_BYTES 100u
-#define OTHER_ROWS  (1ull << 62) /* the second rows of transfers with keys=unique */
+#define OTHER_ROWS  (1ull << 62) /* Marks the second row of a transfer with keys=unique. */
 
-/* --- the owner's side ------------------------------------------------------------------------- */
+/* --- Submitting and abandoning calls ---------------------------------------------------------- */
 
 static uint32_t call_begin(struct world *world, uint32_t id, const struct pool_call *what)
 {
@@ -77,7 +78,7 @@ void pools_give_up(struct world *world, uint32_t id, uint32_t call, bool goes_on
     rows_give(&world->region, &all->calls, sizeof *c, call);
 }
 
-/* --- its end ---------------------------------------------------------------------------------- */
+/* --- Completion ------------------------------------------------------------------------------- */
 
 static void write_ended(struct world *world, uint32_t id, const struct pool_call *c)
 {
@@ -93,13 +94,13 @@ static void write_ended(struct world *world, uint32_t id, const struct pool_call
     }
 }
 
-/* Rows of different databases are different rows. */
+/* Combines the key with the pool, because the same key in another database is a different row. */
 static uint64_t row_of(const struct pool_call *c)
 {
     return c->key ^ (uint64_t)c->home << 48;
 }
 
-/* The program knows of it from now on: a select that does not show it is stale. */
+/* From now on the application knows about the write, so a select that misses it is stale. */
 static void write_acked(struct world *world, uint32_t id, const struct pool_call *c)
 {
     const struct pool_call read = {
@@ -133,9 +134,9 @@ void transaction_end(struct world *world, uint32_t id, uint32_t call, unsigned w
         write_acked(world, id, c);
 }
 
-/* --- its statements --------------------------------------------------------------------------- */
+/* --- Statements ------------------------------------------------------------------------------- */
 
-/* A select of unique keys asks for one of the rows written so far. */
+/* Chooses the call's keys. With unique keys, a select reads one of the rows written so far. */
 static void rows_draw(struct world *world, uint32_t id, struct pool_call *c)
 {
     struct stream *keys = &pools_of(world, id)->keys;

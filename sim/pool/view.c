@@ -1,4 +1,4 @@
-/* What screens see of pools. */
+/* Reports the state of SQL pools to screens and reports. */
 #include "sim/pool/view.h"
 
 #include "sim/pool/pool_state.h"
@@ -76,7 +76,7 @@ uint64_t pool_expected_wait(const struct world *world, uint32_t id, const char *
     const struct sql_pool *p = pool != 0 ? sql_pool_at(world, id, pool) : NULL;
     if (p == NULL || p->idle_count != 0)
         return 0;
-    /* A connection that has been stuck for a whole timeout is not expected back. */
+    /* A connection that has been stuck for a whole timeout is not expected to be returned. */
     for (uint32_t line = 1; line <= pools_of(world, id)->lines.used; line++) {
         const struct pool_line *l = pool_line_at(world, id, line);
         moving += l->pool == pool && l->state > POOL_LINE_IDLE && l->state != POOL_LINE_LEAKED &&

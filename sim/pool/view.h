@@ -1,4 +1,4 @@
-/* The pools of a client, server or worker as screens and reports see them; nothing changes. */
+/* Read-only access to the pools of a client, server or worker, for screens and reports. */
 #ifndef SIM_POOL_VIEW_H
 #define SIM_POOL_VIEW_H
 
@@ -7,30 +7,33 @@
 enum pool_line_state {
     POOL_LINE_CONNECTS = 1,
     POOL_LINE_IDLE,
-    POOL_LINE_TESTED, /* before it is given out, or by keepaliveTime */
-    POOL_LINE_ASKS,   /* a statement waits for its answer */
+    POOL_LINE_TESTED, /* Being validated before checkout or because of keepaliveTime. */
+    POOL_LINE_ASKS,   /* Waiting for the response to a statement. */
     POOL_LINE_HELD,   /* The application holds it while it does something else. */
     POOL_LINE_LEAKED
 };
 
 struct pool_sight {
-    uint32_t database; /* component; 0: it was removed */
-    uint32_t size;     /* 0: no limit */
+    uint32_t database; /* The component, or 0 if it was removed. */
+    uint32_t size;     /* 0 means no limit. */
     uint32_t active, idle, waiting;
-    uint64_t waits_since_ns; /* the first in the queue; TIME_NEVER: nobody waits */
+    /* When the oldest waiting call began, or TIME_NEVER if none is waiting. */
+    uint64_t waits_since_ns;
 };
 struct pool_line_sight {
-    uint32_t pool;     /* from 0, as pool_sight counts; UINT32_MAX: its pool was replaced */
-    uint32_t number;   /* in the order of opening, from 1 */
-    uint32_t socket;   /* the database's session has the same; 0: it has ended unnoticed */
-    uint32_t database; /* component */
+    uint32_t pool;   /* The index for pool_status, or UINT32_MAX if the pool was replaced. */
+    uint32_t number; /* Connections are numbered from 1 in the order of opening. */
+    /* The same socket as in the database's session, or 0 if the connection has ended unnoticed. */
+    uint32_t socket;
+    uint32_t database; /* The component. */
     enum pool_line_state state;
     uint64_t since_ns;
 };
 
-/* The pool `i`, from 0 on; false: there are no more, or the part has none. */
+/* Describes pool `i` (from 0). Returns false after the last pool, or if the component has none. */
 bool pool_sight(const struct world *world, uint32_t id, uint32_t i, struct pool_sight *sight);
-/* The next connection; *at is 0 at first.  A connection keeps its `at`.  False at the end. */
+/* Iterates over the connections, starting with *at set to 0. Each connection keeps its value of
+ * `at`. Returns false at the end. */
 bool pool_line_sight(const struct world *world, uint32_t id, uint32_t *at,
                      struct pool_line_sight *sight);
 /* How long a new caller would wait for a connection to this database, judged by the pool's state;
@@ -40,9 +43,10 @@ uint64_t pool_expected_wait(const struct world *world, uint32_t id, const char *
 /* Appends each pool that has a size limit. */
 void pools_resources(struct world *world, uint32_t id, struct resource_list *list);
 
-/* Is it of a kind that has pools? */
+/* Returns true if the component has SQL pools. */
 bool pools_are_in(const struct world *world, uint32_t id);
-/* `report errors NAME`: the exceptions that its callers got.  0: of all parts. */
+/* Implements `report errors NAME`, which lists the exceptions that callers received. An `id` of
+ * 0 selects all components. */
 void pools_report_errors(const struct world *world, uint32_t id, struct text *text,
                          enum language language);
 

@@ -1,4 +1,4 @@
-/* The kubelet's workers: one for each probe of a part. */
+/* The kubelet's probe workers, one for each probe of a component. */
 #include "sim/probe/probe.h"
 
 #include "sim/engine/ready.h"
@@ -6,23 +6,25 @@
 #include "sim/machine/log.h"
 #include "sim/net/http.h"
 
-#define FIRST_NS     MS_NS         /* no probe is there sooner after a start */
-#define PROBE_COOKIE 0x6b756265ull /* the upper half; below it the part and the type */
+#define FIRST_NS MS_NS /* The minimum time from a start to the first probe. */
+/* The upper half of a socket's cookie. The lower half encodes the component and the probe type. */
+#define PROBE_COOKIE 0x6b756265ull
 
 struct worker {
-    event_id event; /* the next probe, or the time-out of this one; 0: it rests */
+    /* The next probe or the timeout of the current one, or 0 if the worker is stopped. */
+    event_id event;
     uint64_t began_ns;
     uint32_t socket;
     uint32_t asking;
-    uint32_t in_a_row; /* results like the last */
+    uint32_t in_a_row; /* The number of consecutive identical results. */
     uint32_t passed;
 };
 
 struct probes {
     struct worker workers[PROBE_TYPES];
-    uint64_t clock_ns; /* probes run at multiples of their period from this time */
-    uint32_t life;     /* of the process that they ask */
-    uint16_t started;  /* its startupProbe has passed, or it has none */
+    uint64_t clock_ns; /* Probes run at multiples of their period from this time. */
+    uint32_t life;     /* The generation of the process that is being probed. */
+    uint16_t started;  /* The startupProbe has passed, or there is none. */
     uint16_t killed;
 };
 
@@ -88,7 +90,8 @@ static uint64_t first_probe_ns(const struct world *world, uint32_t id, enum prob
     return next_tick_ns(world, id, type, world->now_ns);
 }
 
-/* A socket of before a power cut is gone, and its place may be another's. */
+/* Cancels the worker's timer and any probe in progress. A socket from before a power cut must
+ * not be closed, because it is gone and its index may have been reused. */
 static void rest(struct world *world, uint32_t id, enum probe_type type)
 {
     struct worker *worker = &probes_of(world, id)->workers[type];
@@ -108,7 +111,7 @@ static void ready_set(struct world *world, uint32_t id, bool ready)
     trace(world, id, ready ? TRACE_PROBE_READY : TRACE_PROBE_UNREADY, 0, 0);
 }
 
-/* Those that have to ask now do, the others rest. */
+/* Starts the workers that should be probing now, and stops the others. */
 static void workers_settle(struct world *world, uint32_t id)
 {
     struct probes *probes = probes_of(world, id);
@@ -129,7 +132,7 @@ static void workers_settle(struct world *world, uint32_t id)
         ready_set(world, id, true);
 }
 
-/* Its process has started or ended, or has other probes. */
+/* Updates the workers after the process has started or exited, or its probes have changed. */
 static void follow(struct world *world, uint32_t id)
 {
     struct restart *restart = restart_of(world, id);
@@ -163,11 +166,11 @@ void probe_was_set(struct world *world, uint32_t id, const bool *given)
         return;
     for (enum probe_type type = 0; type < PROBE_TYPES && restart_of(world, id)->probes; type++)
         if (!probes_of(world, id)->workers[type].asking)
-            rest(world, id, type); /* it is scheduled again with the new settings */
+            rest(world, id, type); /* The worker is rescheduled with the new settings. */
     follow(world, id);
 }
 
-/* --- what a probe says ---------------------------------------------------------------------- */
+/* --- Probe results ---------------------------------------------------------------------------- */
 
 static void address_add(struct text *text, const struct world *world, uint32_t id)
 {
@@ -177,7 +180,7 @@ static void address_add(struct text *text, const struct world *world, uint32_t i
     text_add_u64(text, component_port(world, id));
 }
 
-/* In the words, @ is the part's address. */
+/* Logs a failed probe. An @ in `why` is replaced by the component's address. */
 static void say_failed(struct world *world, uint32_t id, enum probe_type type, const char *why,
                        uint32_t status)
 {
@@ -212,7 +215,7 @@ static void unhealthy(struct world *world, uint32_t id, enum probe_type type)
     restart_unhealthy(world, id);
 }
 
-/* why: NULL when it has passed. */
+/* Records the result of a probe. `why` is NULL if it passed. */
 static void result(struct world *world, uint32_t id, enum probe_type type, const char *why,
                    uint32_t status)
 {
@@ -234,11 +237,12 @@ static void result(struct world *world, uint32_t id, enum probe_type type, const
         return;
     if (type == PROBE_READINESS)
         ready_set(world, id, passed);
-    else if (!passed && !restart_of(world, id)->by_hand) /* who is stopped is not probed to death */
+    /* Probes do not kill a manually stopped process. */
+    else if (!passed && !restart_of(world, id)->by_hand)
         unhealthy(world, id, type);
 }
 
-/* --- asking --------------------------------------------------------------------------------- */
+/* --- Running a probe -------------------------------------------------------------------------- */
 
 static void begin(struct world *world, uint32_t id, enum probe_type type)
 {
@@ -319,7 +323,7 @@ static void due(struct world *world, uint32_t id, enum probe_type type)
     struct worker *worker = &probes_of(world, id)->workers[type];
     worker->event = 0;
     if (!part->up) {
-        rest(world, id, type); /* its host has lost power */
+        rest(world, id, type); /* The host has lost power. */
     } else if (worker->asking) {
         result(world, id, type, timed_out_words(world, id, type), 0);
     } else {

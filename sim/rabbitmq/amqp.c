@@ -1,15 +1,16 @@
-/* What AMQP's messages are called, how long they are, and the steps of its handshake. */
+/* The names and sizes of AMQP messages, and the steps of the AMQP handshake. */
 #include "sim/rabbitmq/amqp.h"
 
 #include "sim/net/protocol.h"
 
-/* Frames have 8 bytes around what they carry, a method's begins with 4 (AMQP 0-9-1, 4.2.3). */
+/* A frame adds 8 bytes to its payload, and a method payload begins with a 4-byte header (AMQP
+ * 0-9-1, 4.2.3). */
 #define FRAME        8u
 #define METHOD       (FRAME + 4u)
-#define PROPERTIES   (FRAME + 12u + 2u + 1u) /* the content header with a delivery mode */
-#define QUEUE_NAME   5u                      /* a length and four letters */
+#define PROPERTIES   (FRAME + 12u + 2u + 1u) /* A content header with a delivery mode. */
+#define QUEUE_NAME   5u                      /* A length byte and four characters. */
 #define CONSUMER_TAG 32u
-#define GIVEN_NAME   31u /* amq.gen- and 22 letters */
+#define GIVEN_NAME   31u /* "amq.gen-" and 22 characters. */
 
 uint32_t amqp_publish_bytes(uint64_t body)
 {
@@ -23,7 +24,7 @@ uint32_t amqp_deliver_bytes(uint64_t body)
 
 static const uint16_t lengths[] = {
     [AMQP_HEADER & 0xff] = 8,
-    [AMQP_START & 0xff] = 500, /* who it is, and all that it can do */
+    [AMQP_START & 0xff] = 500, /* The server's properties and capabilities. */
     [AMQP_START_OK & 0xff] = 350,
     [AMQP_TUNE & 0xff] = METHOD + 8,
     [AMQP_TUNE_OK & 0xff] = METHOD + 8 + METHOD + 4,
@@ -73,7 +74,7 @@ bool amqp_next(enum amqp_type heard, struct message *answer)
     return true;
 }
 
-/* --- for people ------------------------------------------------------------------------------- */
+/* --- Describing messages to the user ---------------------------------------------------------- */
 
 static void key_words(struct text *text, const struct message *message)
 {
@@ -82,7 +83,7 @@ static void key_words(struct text *text, const struct message *message)
     text_printf(text, " #%" PRIu64, message->amqp.write);
 }
 
-/* Binary: only the header of the protocol is text. */
+/* AMQP is a binary protocol, so only its protocol header is shown as text. */
 static void frame_spell(struct spelling *to, const struct message *message, const char *wire)
 {
     (void)message;

@@ -1,9 +1,9 @@
 /*
- * AMQP 0-9-1 as a broker speaks it: the handshake of a connection with its one channel, and what
- * publishers and consumers say on it.
+ * AMQP 0-9-1 messages: the handshake of a connection with a single channel, and the methods that
+ * publishers and consumers use on it.
  *
- * A message that is published carries its key and the number of its write, so that the ledger can
- * follow it.  Sizes are those of the frames, with short names for queue and consumer.
+ * A published message carries its key and the number of its write, so that the ledger can track it.
+ * Message sizes are those of the real frames, assuming short queue and consumer names.
  */
 #ifndef SIM_RABBITMQ_AMQP_H
 #define SIM_RABBITMQ_AMQP_H
@@ -15,61 +15,78 @@ enum amqp_type {
     AMQP_START,
     AMQP_START_OK,
     AMQP_TUNE,
-    AMQP_TUNE_OK, /* and connection.open */
+    AMQP_TUNE_OK, /* Includes connection.open. */
     AMQP_OPEN_OK,
     AMQP_CHANNEL_OPEN,
     AMQP_CHANNEL_OPEN_OK,
-    AMQP_SELECT,  /* confirm.select; flags: 0 */
-    AMQP_CONSUME, /* and basic.qos: tag is the prefetch; flags: AMQP_NO_ACK; key: the number of
-                   * consumers that it stands for, where 0 means one */
+    AMQP_SELECT, /* confirm.select. The flags are 0. */
+    /* Includes basic.qos. `tag` is the prefetch count, `flags` may have AMQP_NO_ACK, and `key`
+     * is the number of consumers represented, where 0 means one. */
+    AMQP_CONSUME,
     AMQP_PUBLISH,
-    AMQP_CONFIRM, /* basic.ack of the broker */
-    AMQP_NACK,    /* the broker did not take it */
-    AMQP_DELIVER, /* tag: the delivery tag, and above 32 bits the consumer's index */
+    AMQP_CONFIRM, /* The broker's basic.ack. */
+    AMQP_NACK,    /* The broker rejected the message. */
+    /* `tag` has the delivery tag in its low 32 bits and the consumer's index in its high 32
+     * bits. */
+    AMQP_DELIVER,
     AMQP_ACK,
-    AMQP_CLOSE, /* of the channel, and its answer */
+    AMQP_CLOSE, /* channel.close, and also its reply. */
     AMQP_HEARTBEAT,
-    /* Between the nodes of a cluster (sim/rabbitmq/mesh.c, tables.c, raft.c). */
-    AMQP_NODE_ALIVE,  /* key: enum broker_state, and above 32 bits its clients; write: 1 its tables
-                       * have the classic queue; body_bytes: 1 the first on a connection; tag: the
-                       * nodes that it saw go */
-    AMQP_NODE_APPEND, /* key: term and that of the entry before; write: its index; body_bytes: up
-                       * to where all is done; tag: an answer is wanted; payload: the log's slots */
-    AMQP_NODE_APPENDED, /* key: term; write: the index; body_bytes: 0 it does not fit */
-    AMQP_NODE_VOTE,     /* key: term; write, body_bytes: its last index and its term */
-    AMQP_NODE_VOTED,    /* key: term; write: 1 granted */
-    AMQP_NODE_FORWARD,  /* key: term; tag: a command; write: when it was born */
-    AMQP_NODE_SNAPSHOT, /* key: term and that of the index; write: the index; payload: the queue */
-    AMQP_NODE_TABLE,    /* key: 1 the classic queue is declared, 0 deleted */
-    AMQP_NODE_SEES, /* key: a node that was lost; write: by whom; tag: 1 it lives; body_bytes: how
-                     * often who passes this on has met it */
-    AMQP_NODE_HEAL, /* key: nodes; tag: a step (partition.c) */
+    /* Messages between the nodes of a cluster (sim/rabbitmq/mesh.c, tables.c, raft.c). */
+    /* key: enum broker_state, with the number of clients in the high 32 bits. write: 1 if the
+     * sender's tables list the classic queue. body_bytes: 1 for the first message on a
+     * connection. tag: the nodes that the sender saw go down. */
+    AMQP_NODE_ALIVE,
+    /* key: the current term and the term of the preceding entry. write: that entry's index.
+     * body_bytes: the commit index. tag: nonzero to request a reply. payload: the log entries. */
+    AMQP_NODE_APPEND,
+    /* key: the term. write: the index. body_bytes: 0 if the logs do not match. */
+    AMQP_NODE_APPENDED,
+    /* key: the term. write and body_bytes: the index and term of the candidate's last entry. */
+    AMQP_NODE_VOTE,
+    AMQP_NODE_VOTED, /* key: the term. write: 1 if the vote is granted. */
+    /* key: the term. tag: a command. write: the command's `born` serial number. */
+    AMQP_NODE_FORWARD,
+    /* key: the current term and the snapshot's term. write: the snapshot's index. payload: the
+     * queue's state. */
+    AMQP_NODE_SNAPSHOT,
+    AMQP_NODE_TABLE, /* key: 1 if the classic queue was declared, or 0 if it was deleted. */
+    /* Checks for a partial partition. key: the lost node. write: the node that lost it. tag: 1
+     * if the lost node is alive. body_bytes: how many times the relaying node has connected to
+     * it. */
+    AMQP_NODE_SEES,
+    AMQP_NODE_HEAL, /* key: a set of nodes. tag: the autoheal step (partition.c). */
     AMQP_NODE_END = AMQP_NODE_HEAL,
-    /* A fanout exchange, and a queue that ends with its connection (sim/rabbitmq/amqp_exchange.h).
-     */
-    AMQP_EXCHANGE_DECLARE, /* key: its name as a number; what is published on the channel goes there
-                            */
+    /* Fanout exchanges and exclusive queues (sim/rabbitmq/amqp_exchange.h). */
+    /* key: a hash of the exchange's name. Later publishes on the channel go to that exchange. */
+    AMQP_EXCHANGE_DECLARE,
     AMQP_EXCHANGE_OK,
-    AMQP_QUEUE_DECLARE, /* exclusive; the broker names it */
+    AMQP_QUEUE_DECLARE, /* Declares an exclusive queue, which the broker names. */
     AMQP_QUEUE_OK,
-    AMQP_QUEUE_BIND, /* to the exchange of the channel; each message is acked when it is sent */
+    /* Binds the queue to the channel's exchange. Messages are acked automatically when they are
+     * sent. */
+    AMQP_QUEUE_BIND,
     AMQP_BIND_OK,
     AMQP_REJECT /* A consumer's basic.nack, with or without AMQP_REQUEUE. */
 };
 
-/* What a consumer has decided about a message. */
+/* A consumer's decision about a message. */
 enum amqp_outcome { OUTCOME_ACKED, OUTCOME_REQUEUED, OUTCOME_REJECTED };
 
-/* Flags of a message that is published or delivered. */
+/* Flags of a published or delivered message. */
 enum amqp_flag {
-    AMQP_PERSISTENT = 1, /* delivery mode 2 */
-    AMQP_KEYED = 2,      /* others may have the same key: their order counts */
+    AMQP_PERSISTENT = 1, /* Delivery mode 2. */
+    AMQP_KEYED = 2,      /* Other messages may have the same key, and their order matters. */
     AMQP_REDELIVERED = 4,
-    AMQP_NO_ACK = 8,  /* of AMQP_CONSUME: what is handed out is acked; of AMQP_PUBLISH: it is not to
-                       * be confirmed */
-    AMQP_FANOUT = 16, /* of an exchange: the key is a number of the application's, write is 0 */
+    /* On AMQP_CONSUME, deliveries are acked automatically. On AMQP_PUBLISH, no confirm is
+     * requested. */
+    AMQP_NO_ACK = 8,
+    /* The message goes through an exchange. `key` is an application-defined number and `write`
+     * is 0. */
+    AMQP_FANOUT = 16,
     AMQP_REQUEUE = 32,
-    AMQP_HAS_DEATHS = 64 /* A dead letter needs no confirm, so its tag is its death_history.h. */
+    /* A dead letter needs no confirm, so its tag holds its history (death_history.h). */
+    AMQP_HAS_DEATHS = 64
 };
 
 static inline enum amqp_outcome amqp_outcome_of(const struct message *response)
@@ -84,12 +101,12 @@ static inline bool amqp_is(const struct message *message)
     return message_protocol(message) == PROTOCOL_OF(KIND_RABBITMQ);
 }
 
-/* A message of this type without a body. */
+/* Returns a message of this type without a body. */
 struct message amqp_message(enum amqp_type type);
 uint32_t amqp_publish_bytes(uint64_t body);
 uint32_t amqp_deliver_bytes(uint64_t body);
 
-/* What the side that opened the connection answers to a step of the handshake; false: it is over,
+/* Builds the client's reply to a handshake message. Returns false if the handshake is complete
  * and the channel is open. */
 bool amqp_next(enum amqp_type heard, struct message *answer);
 

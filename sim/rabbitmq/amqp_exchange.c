@@ -1,4 +1,4 @@
-/* What the client of a fanout exchange says, step by step. */
+/* The client side of a fanout exchange: connection setup, heartbeats, publishing and receiving. */
 #include "sim/rabbitmq/amqp_exchange.h"
 
 #include <string.h>
@@ -51,15 +51,15 @@ bool exchange_socket(struct world *world, uint32_t id, struct exchange_link *lin
     }
 }
 
-/* Its next step after this answer; false: it has taken the last one, and is ready. */
+/* Sends the next setup step after this response. Returns false if the setup is complete. */
 static bool next_step(struct world *world, uint32_t id, struct exchange_link *link,
                       const struct message *heard)
 {
     const struct message select = amqp_message(AMQP_SELECT);
     struct message step;
     if (heard->type == AMQP_CHANNEL_OPEN_OK) {
-        /* The broker wants to hear something as often as this: data that it does not take for two
-         * such intervals ends the connection. */
+        /* The tag is the broker's heartbeat timeout. The connection ends if sent data stays
+         * unacknowledged for twice that time. */
         if (heard->amqp.tag != 0)
             tcp_set_option(world, link->on.socket, id, TCP_OPTION_USER_TIMEOUT,
                            2 * heard->amqp.tag);

@@ -1,34 +1,35 @@
 /*
- * A process's connection to a fanout exchange of a RabbitMQ, as its client library speaks AMQP.
+ * An AMQP client library for a process's connection to a RabbitMQ fanout exchange.
  *
- * Who subscribes declares an exclusive queue and binds it to the exchange: from then on it gets
- * each word that anybody publishes there, its own too, in one order a broker.  The queue ends with
- * its connection: what is published while a subscriber is away never reaches it, though it was
- * confirmed.  Who reads nothing is not cut off: its words wait in the broker's memory, until the
- * broker's alarm stops all publishers (rabbit.fanout.1).
+ * A subscriber declares an exclusive queue and binds it to the exchange. From then on it receives
+ * every message published there, including its own, in a single order per broker. The queue is
+ * deleted with its connection, so a subscriber never receives a message that was published while it
+ * was disconnected, even though the broker confirmed that message. A subscriber that stops reading
+ * is not disconnected. Its messages accumulate in the broker's memory until the broker's alarm
+ * blocks all publishers (rabbit.fanout.1).
  *
- *     struct exchange_link link = {0};                             // in your kind's state
+ *     struct exchange_link link = {0}; // In the component's state.
  *     const struct connecting by = {.component = id, .to = "mq", .via = "", .route = &route,
  *                                   .open = connector_connect, .cookie = cookie};
  *     exchange_open(world, &by, "chat", true, &link);
  *
- *     // in your kind's socket function, when the connection is link.on.socket:
+ *     // In the component's socket handler, when the connection is link.on.socket:
  *     if (!exchange_socket(world, id, &link, what))
- *         ;                                                        // it is gone: open it again
- *     while (exchange_hear(world, id, &link, &news))
- *         switch (news.what) {
- *         case EXCHANGE_READY:     // it may publish, and a subscriber misses nothing from now on
- *         case EXCHANGE_WORD:      // news.word: somebody published it
- *         case EXCHANGE_CONFIRMED: // news.word.id: the broker has given it to each queue
+ *         ; // The connection is lost, so open it again.
+ *     while (exchange_receive(world, id, &link, &event))
+ *         switch (event.what) {
+ *         case EXCHANGE_READY:     // Publishing works, and a subscriber misses nothing from now.
+ *         case EXCHANGE_MESSAGE:   // event.word is a published message.
+ *         case EXCHANGE_CONFIRMED: // The broker has routed event.word.id to every queue.
  *         }
- *     if (!exchange_publish(world, id, &link, &word))
- *         ;                                                        // as a call that hangs: below
+ *     if (!exchange_publish(world, id, &link, &message))
+ *         ; // Treat this like a call that hangs (see below).
  *
- * A word is a number of yours, the bytes that it stands for, and the message of a chat that all its
- * copies share (sim/net/bus_message.h), if it is one.
+ * A message consists of an identifier chosen by the publisher, a body size and, for a chat, the
+ * chat message that all of its copies share (sim/net/bus_message.h).
  *
- * There is no time limit here: the owner gives up a connection that is not ready, or a word without
- * a confirm, when its patience is over (exchange_close), and says when it tries again.
+ * This module has no timeout for connecting or for confirms. When the owner's own timeout expires,
+ * the owner calls exchange_close and decides when to retry.
  */
 #ifndef SIM_RABBITMQ_AMQP_EXCHANGE_H
 #define SIM_RABBITMQ_AMQP_EXCHANGE_H
@@ -40,7 +41,7 @@ enum exchange_state { EXCHANGE_CLOSED, EXCHANGE_CONNECTS, EXCHANGE_OPEN };
 
 struct exchange_link {
     struct connector on;
-    uint64_t exchange; /* its name as a number */
+    uint64_t exchange; /* A hash of the exchange's name. */
     uint32_t state;    /* enum exchange_state */
     uint32_t subscribes;
     uint64_t heartbeat_ns;         /* The negotiated timeout; 0 if heartbeats are off. */
@@ -49,8 +50,10 @@ struct exchange_link {
 
 struct exchange_word {
     uint64_t id;
-    uint64_t bytes; /* of the body */
-    ref post;       /* 0: none.  Of one that was heard it is in hand until the event is over */
+    uint64_t bytes; /* The size of the body. */
+    /* The chat message, or 0. For a received message, it is valid until the end of the current
+     * event. */
+    ref post;
 };
 
 enum exchange_what { EXCHANGE_READY, EXCHANGE_WORD, EXCHANGE_CONFIRMED };
@@ -59,23 +62,24 @@ struct exchange_news {
     struct exchange_word word;
 };
 
-/* Opens a connection, and subscribes or only publishes.  link->on.socket is 0 when nobody is there.
- */
+/* Opens a connection that subscribes or only publishes. link->on.socket is 0 if the broker does
+ * not exist. */
 void exchange_open(struct world *world, const struct connecting *by, const char *exchange,
                    bool subscribes, struct exchange_link *link);
 
-/* What its socket tells.  False: the connection is gone, and the link is closed.  Else hear what
- * came; after SOCKET_WRITABLE the kernel takes words again. */
+/* Handles a socket event. Returns false if the connection is lost, in which case the link is
+ * closed. Otherwise, call exchange_receive next. After SOCKET_WRITABLE, the socket accepts
+ * messages again. */
 bool exchange_socket(struct world *world, uint32_t id, struct exchange_link *link,
                      enum socket_event what);
 
-/* The next thing that came; false: there is none.  Who does not ask does not read: TCP's window
- * closes, and words wait at the broker. */
+/* Gets the next event, or returns false if there is none. The socket is only read here, so if
+ * the owner stops calling this, the TCP window closes and messages wait at the broker. */
 bool exchange_hear(struct world *world, uint32_t id, struct exchange_link *link,
                    struct exchange_news *news);
 
-/* False: it is not ready, or the kernel takes no more, as in a broker's alarm; then SOCKET_WRITABLE
- * comes when it does. */
+/* Returns false if the link is not ready or the send buffer is full, as happens during a broker
+ * alarm. SOCKET_WRITABLE follows when the buffer has room again. */
 bool exchange_publish(struct world *world, uint32_t id, const struct exchange_link *link,
                       const struct exchange_word *word);
 

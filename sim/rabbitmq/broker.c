@@ -1,4 +1,4 @@
-/* The life of a broker's process, and its kind. */
+/* The `rabbitmq` component: process lifecycle, event dispatch and parameter validation. */
 #include "sim/rabbitmq/broker.h"
 
 #include "sim/engine/hot.h"
@@ -10,9 +10,10 @@
 #include "sim/engine/resource.h"
 
 #define BACKLOG    128
-#define IDLE_BYTES 131592192u /* without a message (rabbit.alarm.1) */
+#define IDLE_BYTES 131592192u /* Memory use without any messages (rabbit.alarm.1). */
 
-/* The last thing that each event does: the kernel may kill it here. */
+/* Updates the process's memory use. This must be the last step of every event, because the
+ * kernel may kill the process here. */
 static void memory_settle(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
@@ -27,7 +28,7 @@ static void memory_settle(struct world *world, uint32_t id)
         memory_give(world, id, before - now);
 }
 
-/* --- start ------------------------------------------------------------------------------------ */
+/* --- Startup ---------------------------------------------------------------------------------- */
 
 static void opens(struct world *world, uint32_t id)
 {
@@ -42,7 +43,7 @@ static void opens(struct world *world, uint32_t id)
     queue_turn(world, id);
 }
 
-/* What is added is up at once. */
+/* A newly added broker is up immediately. Only restarts take the `startup` time. */
 void broker_start_app(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
@@ -90,7 +91,7 @@ COLD static void booted(struct world *world, uint32_t id)
         tables_wait(world, id);
 }
 
-/* --- end -------------------------------------------------------------------------------------- */
+/* --- Shutdown --------------------------------------------------------------------------------- */
 
 static void app_gone(struct world *world, uint32_t id, enum ledger_cause cause)
 {
@@ -147,7 +148,7 @@ COLD static void exits_when_written(struct world *world, uint32_t id)
     const struct broker *b = broker_of(world, id);
     if (b->state != BROKER_ENDS)
         return;
-    queue_turn(world, id); /* what had come */
+    queue_turn(world, id); /* Process the messages that have already arrived. */
     if (raft_is(world, id))
         raft_log_sync(world, id);
     else if (b->syncs != 0 || index_flush(world, id))
@@ -158,7 +159,7 @@ COLD static void exits_when_written(struct world *world, uint32_t id)
         exits(world, id, 0);
 }
 
-/* In good order: connections are closed, and the index is written. */
+/* Stops the application gracefully, which closes the connections and writes the index. */
 static void app_ends(struct world *world, uint32_t id, bool stays)
 {
     struct broker *b = broker_of(world, id);
@@ -191,7 +192,7 @@ static void ends(struct world *world, uint32_t id)
         exits(world, id, 0);
 }
 
-/* --- events ----------------------------------------------------------------------------------- */
+/* --- Events ----------------------------------------------------------------------------------- */
 
 static void happens(struct world *world, uint32_t id, unsigned what, const struct payload *payload)
 {
@@ -273,7 +274,7 @@ static void broker_socket(struct world *world, uint32_t id, uint32_t connection,
     memory_settle(world, id);
 }
 
-/* SIGCONT: what came due meanwhile, in its order. */
+/* Handles SIGCONT by running, in order, the events that came due during the pause. */
 static void thaws(struct world *world, uint32_t id)
 {
     process_resume(world, id);
@@ -305,7 +306,8 @@ static void broker_signal(struct world *world, uint32_t id, enum signal signal)
     memory_settle(world, id);
 }
 
-/* What a quorum queue is declared with stands at its first broker; the others may say the same. */
+/* A quorum queue's settings are those of its first broker. The other brokers may only repeat
+ * them. */
 static bool quorum_check(const struct world *world, uint32_t id, const uint64_t *values,
                          struct error *error)
 {
@@ -360,7 +362,7 @@ static void broker_init(struct world *world, uint32_t id)
 static void broker_changed(struct world *world, uint32_t id, unsigned parameter)
 {
     if (!broker_serves(broker_of(world, id)) || component_at(world, id)->paused != 0)
-        return; /* it is read when it is needed */
+        return; /* The parameter will be read when it is needed. */
     alarm_changed(world, id, parameter);
     queue_turn(world, id);
     memory_settle(world, id);

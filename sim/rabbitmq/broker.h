@@ -1,9 +1,11 @@
 /*
- * The kind `rabbitmq`: RabbitMQ 3.10 as a process with one queue.
+ * Internal interface of the `rabbitmq` component, which models RabbitMQ 3.10 as a process with one
+ * queue.
  *
- * Each connection has one channel.  What it brings costs CPU time of its own process; then it waits
- * for the queue, which is one process, too: while that syncs its index, all else waits.  What a
- * broker does was measured (tests/truth/queue.tsv); its index on the disk is in broker_index.c.
+ * Each connection has one channel, and its own Erlang process spends CPU time on the incoming
+ * messages. The messages then wait for the queue, which is also a single Erlang process, so
+ * everything waits while the queue syncs its index. The behavior was measured on a real broker
+ * (tests/truth/queue.tsv). The on-disk index is in broker_index.c.
  */
 #ifndef SIM_RABBITMQ_BROKER_H
 #define SIM_RABBITMQ_BROKER_H
@@ -14,19 +16,19 @@
 #include "sim/rabbitmq/raft.h"
 #include "sim/rabbitmq/message_tracking.h"
 
-/* The order of the rows of parameters (broker_parameters.c). */
+/* The order of the parameters in broker_parameters.c. */
 enum broker_parameter {
     BROKER_DURABLE,
     BROKER_TYPE,
     BROKER_JOIN,
-    BROKER_MAX_LENGTH, /* 0: none */
+    BROKER_MAX_LENGTH, /* 0 means no limit. */
     BROKER_OVERFLOW,
-    BROKER_MESSAGE_TTL, /* ns, 0: none */
+    BROKER_MESSAGE_TTL, /* In ns. 0 disables expiry. */
     BROKER_DEAD_LETTER,
     BROKER_LAZY,
-    BROKER_WATERMARK, /* thousandths */
+    BROKER_WATERMARK, /* In thousandths. */
     BROKER_DISK_FREE_LIMIT,
-    BROKER_HEARTBEAT, /* ns, 0: none */
+    BROKER_HEARTBEAT, /* In ns. 0 disables heartbeats. */
     BROKER_CONSUMER_TIMEOUT,
     BROKER_STARTUP,
     BROKER_PARTITION_HANDLING,
@@ -35,47 +37,48 @@ enum broker_parameter {
 enum broker_type { BROKER_CLASSIC, BROKER_QUORUM };
 enum broker_overflow { OVERFLOW_DROP_HEAD, OVERFLOW_REJECT_PUBLISH };
 
-/* Where a message is in the broker. */
+/* The state of a message inside the broker. */
 enum entry_state {
     ENTRY_FREE,
-    ENTRY_ARRIVED, /* the queue has not looked at it */
+    ENTRY_ARRIVED, /* Received, but not yet processed by the queue. */
     ENTRY_READY,
     ENTRY_UNACKED,
-    ENTRY_ACKING,  /* its ack came, and the queue has not looked at it */
-    ENTRY_WRITING, /* acked automatically when handed out, not yet written to the socket */
-    ENTRY_DEAD,    /* on its way to the queue for dead letters */
-    ENTRY_SETTLED  /* acked; the index on the disk does not know */
+    ENTRY_ACKING,  /* The ack has arrived, but the queue has not processed it yet. */
+    ENTRY_WRITING, /* Acked automatically on delivery, but not yet written to the socket. */
+    ENTRY_DEAD,    /* Waiting to be sent to the dead-letter queue. */
+    ENTRY_SETTLED  /* Acked, but the on-disk index does not have the ack yet. */
 };
 
-/* Rows are told by their place + 1. */
+/* A message in the broker. Entries are identified by their index plus 1. */
 struct entry {
-    uint32_t before, after; /* in the list of its state */
+    uint32_t before, after; /* Links in the list for the entry's state. */
     uint32_t write;
-    uint32_t channel; /* that has it */
+    uint32_t channel; /* The channel that the message was delivered on. */
     uint64_t key;
-    uint64_t place;    /* in the queue: it comes back to it */
-    uint64_t since_ns; /* it is in the queue */
+    uint64_t place;    /* The position in the queue, to which a requeued message returns. */
+    uint64_t since_ns; /* When the message entered the queue. */
     uint64_t given_ns;
     uint32_t body_bytes, memory_bytes;
     uint8_t flags;   /* enum amqp_flag */
     uint8_t state;   /* enum entry_state */
-    uint8_t tracked; /* 1: it counts as a copy */
-    uint8_t stored;  /* 1: in a segment, not in the journal */
-    /* The flushes of the index that take its publish and its ack; 0: there is no such record. */
+    uint8_t tracked; /* 1 if message_tracking.c counts it as a copy. */
+    uint8_t stored;  /* 1 if it is in a segment file rather than in the journal. */
+    /* The numbers of the index flushes that write its publish and its ack, or 0 if there is no
+     * such record. */
     uint32_t published, acked;
-    /* The connection that waits for its confirm; 0: none does. */
+    /* The connection that is waiting for the confirm, or 0. */
     uint32_t asker, asker_serial;
-    uint32_t older, newer; /* in a quorum queue: by its index in the log */
+    uint32_t older, newer; /* Links by log index, in a quorum queue. */
     uint16_t outcome;      /* enum amqp_outcome, in ENTRY_ACKING */
     uint16_t consumer;     /* The index of its consumer among those of one connection. */
-    uint64_t tag;          /* of its publisher; in a quorum queue its command */
+    uint64_t tag;          /* The publisher's tag or, in a quorum queue, the command. */
 };
 
 struct confirm {
     uint32_t channel, serial;
     uint64_t tag;
     uint64_t write;
-    uint64_t key; /* of what an exchange took */
+    uint64_t key; /* The key of a message that was published to an exchange. */
 };
 
 enum channel_flag {
@@ -83,154 +86,167 @@ enum channel_flag {
     CHANNEL_CONFIRMS = 2,
     CHANNEL_CONSUMES = 4,
     CHANNEL_NO_ACK = 8,
-    CHANNEL_BUSY = 16,        /* what it brought costs CPU time just now */
-    CHANNEL_BLOCKED = 32,     /* an alarm: nothing is read from it */
-    CHANNEL_ENDED = 64,       /* the other side closed */
-    CHANNEL_HOLDS = 128,      /* `held` was read before it was blocked */
-    CHANNEL_CLOSED = 256,     /* by the broker: nothing more goes out */
+    CHANNEL_BUSY = 16,        /* The CPU is processing the channel's incoming messages. */
+    CHANNEL_BLOCKED = 32,     /* An alarm is active, so the channel is not read. */
+    CHANNEL_ENDED = 64,       /* The peer has closed the connection. */
+    CHANNEL_HOLDS = 128,      /* `held` was read before the channel was blocked. */
+    CHANNEL_CLOSED = 256,     /* The broker has closed the channel and stopped delivering. */
     CHANNEL_SUBSCRIBING = 512 /* Its consumers have not been offered the backlog yet. */
 };
 
 struct channel {
-    uint32_t socket; /* 0: the row is free */
-    uint32_t serial; /* tells this connection from earlier ones in the same row */
+    uint32_t socket; /* 0 if the slot is free. */
+    uint32_t serial; /* Distinguishes this connection from earlier ones in the same slot. */
     uint32_t flags;
-    uint32_t prefetch, in_hand;           /* 0: no limit; what it has not acked */
-    uint32_t unsent;                      /* the first of `unacked` that is not written */
-    struct row_list unacked;              /* in the order in which they were handed out */
-    uint32_t heard, heard_before, silent; /* heartbeat: messages from it, checks without one */
+    /* The prefetch limit (0 for none), and the number of unacked messages. */
+    uint32_t prefetch, in_hand;
+    uint32_t unsent;         /* The first unwritten entry of `unacked`. */
+    struct row_list unacked; /* In delivery order. */
+    /* For heartbeats: the messages received, their number at the last check, and the consecutive
+     * checks without a new one. */
+    uint32_t heard, heard_before, silent;
     uint32_t beats;
     struct message held;
-    uint64_t exchange;      /* its name as a number; 0: it publishes to the queue */
-    struct row_list copies; /* in its exclusive queue, not written yet */
-    uint32_t bound;         /* 1: it has one */
-    uint32_t relay;         /* a socket to the broker that has the queue; 0: it is this one */
-    uint32_t consumer;      /* the component whose messages go out here; 0: none consumes */
+    /* A hash of the exchange's name, or 0 if the channel publishes to the queue. */
+    uint64_t exchange;
+    /* Messages in the channel's exclusive queue that have not been written yet. */
+    struct row_list copies;
+    uint32_t bound;    /* 1 if the channel has a bound exclusive queue. */
+    uint32_t relay;    /* A socket to the queue's broker, or 0 if the queue is local. */
+    uint32_t consumer; /* The component that consumes from this channel, or 0. */
     /* Each of a connection's consumers may have `prefetch` messages, and `in_hand` is their sum. */
     uint16_t consumer_count, next_consumer;
     struct vector unacked_counts; /* uint32_t for each consumer, if a classic queue has several */
 };
 
-/* What a consumer had when it left, for who looks at the queue (sim/worker/queue_view.h): one row
- * a consumer, of the last time. */
+/* The messages that were requeued when a consumer disconnected, for the queue view
+ * (sim/worker/queue_view.h). Only the latest disconnect of each consumer is kept. */
 struct queue_return {
     uint32_t consumer;
     uint32_t count;
-    uint64_t at_ns; /* when the messages were back in their places */
+    uint64_t at_ns; /* When the messages were requeued. */
 };
 
-/* A file of the index: publishes of 16384 places of the queue. */
+/* A segment file of the index, which holds the publishes for 16384 queue positions. */
 struct segment {
     uint64_t number;
     uint32_t file;
-    uint32_t live; /* messages in it whose ack is not on the disk */
+    uint32_t live; /* The number of its messages whose ack is not on disk. */
 };
 
 enum alarm { ALARM_MEMORY = 1, ALARM_DISK = 2 };
 enum broker_state {
     BROKER_DOWN,
     BROKER_BOOTS,
-    BROKER_WAITS, /* for its tables (tables.c) */
+    BROKER_WAITS, /* Waiting for its Mnesia tables (tables.c). */
     BROKER_UP,
     BROKER_ENDS,
-    BROKER_PAUSED /* its Erlang node runs on */
+    BROKER_PAUSED /* RabbitMQ is stopped, but its Erlang node keeps running. */
 };
-/* Until when it is paused (partition.c). */
+/* The condition that ends a pause (partition.c). */
 enum broker_awaits { AWAITS_NOTHING, AWAITS_MOST, AWAITS_ALL, AWAITS_START };
 
 struct broker {
     uint64_t published, redelivered, dropped;
     uint32_t state; /* enum broker_state */
     uint32_t alarms;
-    uint64_t started_ns; /* RabbitMQ, in its process; so often: */
+    /* When the RabbitMQ application last started. `starts` counts its starts. */
+    uint64_t started_ns;
     uint32_t starts;
-    uint32_t stays; /* 1: the process does not end with it */
+    uint32_t stays; /* 1 if the process keeps running after the application stops. */
 
     /* broker_queue.c */
     struct vector entries;
     uint32_t free_entries;
     uint32_t ready_count, unacked_count;
-    struct row_list mail; /* what came while the queue was busy, in its order */
+    /* Publishes and acks that the queue has not processed yet, in arrival order. */
+    struct row_list mail;
     uint32_t mail_count;
-    uint32_t starved;      /* 1: a channel stopped reading since there was too much of it */
-    struct row_list ready; /* by place */
-    /* Ready messages that a crash loses: transient; not flushed; flushed but not synced. */
+    uint32_t starved;      /* 1 if flow control has stopped channels from reading. */
+    struct row_list ready; /* Sorted by `place`. */
+    /* Ready messages that a crash can lose: transient ones, unflushed ones, and those flushed
+     * but not synced. */
     uint32_t transient, unwritten, unsynced;
     uint32_t has_new_consumers; /* 1 if a channel may have CHANNEL_SUBSCRIBING. */
-    uint64_t places;            /* given so far */
+    uint64_t places;            /* The number of queue positions assigned so far. */
     uint64_t content_bytes;
     event_id expires;
 
     /* broker_channels.c */
     struct vector channels;
     uint32_t serials;
-    uint32_t turn;         /* of the consumer that is next */
-    uint64_t owed_ns;      /* CPU time of what was handed out: the next work takes it along */
+    uint32_t turn; /* The round-robin position of the next consumer. */
+    /* The CPU time of deliveries, which is charged together with the next piece of work. */
+    uint64_t owed_ns;
     struct vector returns; /* struct queue_return */
 
     /* broker_exclusive.c */
     struct rows copies;
-    uint64_t copy_count, copy_bytes, copy_posts; /* posts: sim/net/bus_message.h */
+    /* `copy_posts` counts chat messages (sim/net/bus_message.h). */
+    uint64_t copy_count, copy_bytes, copy_posts;
 
-    /* broker_remote.c: another broker of the cluster has the queue */
-    uint32_t quorum; /* 1: it is no classic queue, but all of them have it */
-    uint32_t home;   /* a socket there; 0: none */
+    /* broker_remote.c: another broker in the cluster hosts the queue */
+    uint32_t quorum; /* 1 for a quorum queue, which all nodes replicate. */
+    uint32_t home;   /* A socket to the broker that hosts the queue, or 0. */
     struct rows passed;
 
     /* tables.c */
-    uint32_t listed; /* 1: the classic queue is in its tables */
-    uint32_t alone;  /* 1: it may start from the tables of its own disk */
-    uint32_t forced; /* 1: the next start may, whatever they are (on the disk) */
-    uint32_t tries;  /* to get them */
+    uint32_t listed; /* 1 if this node's tables list the classic queue. */
+    uint32_t alone;  /* 1 if the node may start from the tables on its own disk. */
+    /* 1 after force_boot, which lets the next start use its own tables regardless. This is
+     * stored on disk. */
+    uint32_t forced;
+    uint32_t tries; /* The number of attempts to load the tables. */
     struct mesh mesh;
 
     /* partition.c */
     uint32_t awaits; /* enum broker_awaits */
     uint32_t unused2;
     uint64_t stopped_ns;
-    uint64_t losers; /* nodes that it has told to start anew */
+    uint64_t losers; /* The nodes that this node has told to restart for autoheal. */
 
     /* broker_dead_letters.c */
-    struct row_list letters; /* in the order in which they died: the kernel has no room */
-    uint32_t letters_socket; /* 0: none */
-    ref deaths;              /* The histories that death_history.c has made here. */
+    struct row_list letters; /* Dead letters that are waiting to be sent, oldest first. */
+    uint32_t letters_socket; /* 0 if there is no connection. */
+    ref deaths;              /* The histories that death_history.c has created for this broker. */
 
     /* broker_index.c */
-    struct row_list settled; /* in the order of their acks */
-    struct vector confirms;  /* that wait for the flush */
+    struct row_list settled; /* In the order of their acks. */
+    struct vector confirms;  /* Confirms that are waiting for the flush. */
     struct vector segments;
-    uint32_t file;          /* the journal */
-    uint32_t flush;         /* the number of the next */
-    uint32_t written;       /* number of the last flush that the kernel has */
-    uint32_t synced;        /* number of the last flush that the disk has */
-    uint32_t syncs;         /* fsyncs that are awaited: the queue stands still */
-    uint32_t records;       /* that no flush has taken */
-    uint32_t journal_count; /* records since the journal was emptied */
+    uint32_t file;          /* The journal. */
+    uint32_t flush;         /* The number of the next flush. */
+    uint32_t written;       /* The number of the last flush that was written to the page cache. */
+    uint32_t synced;        /* The number of the last flush that reached the disk. */
+    uint32_t syncs;         /* Pending fsyncs, which block the queue. */
+    uint32_t records;       /* The number of unflushed records. */
+    uint32_t journal_count; /* The number of records since the journal was emptied. */
     uint64_t record_bytes;
-    uint64_t active_ns; /* when it last did something */
+    uint64_t active_ns; /* When the queue was last active. */
     event_id idle;
-    uint64_t idle_ns; /* when it comes */
+    uint64_t idle_ns; /* When the `idle` event is due. */
 
-    struct raft raft; /* of a quorum queue */
+    struct raft raft; /* For a quorum queue. */
 
-    uint64_t memory;      /* taken of the machine */
-    struct vector missed; /* struct late_event: what came due while it was paused */
+    uint64_t memory; /* The memory allocated from the machine. */
+    /* struct late_event: the events that came due while the process was paused. */
+    struct vector missed;
 };
 
-/* The numbers of its events. */
+/* The broker's event types. */
 enum broker_event {
-    BROKER_EVENT_READ = 1, /* u32: channel, serial, messages */
+    BROKER_EVENT_READ = 1, /* Payload u32: the channel, its serial and the number of messages. */
     BROKER_EVENT_SYNCED,
     BROKER_EVENT_IDLE,
-    BROKER_EVENT_BOOTED, /* u32: the life of the process; so are the next two */
+    BROKER_EVENT_BOOTED, /* Payload u32: the process generation, as for the next two events. */
     BROKER_EVENT_MEMORY,
     BROKER_EVENT_DISK,
     BROKER_EVENT_EXPIRES,
-    BROKER_EVENT_BEAT, /* u32: channel, serial */
-    BROKER_EVENT_TICK, /* the same */
+    BROKER_EVENT_BEAT, /* Payload u32: the channel and its serial. */
+    BROKER_EVENT_TICK, /* The same payload as BROKER_EVENT_BEAT. */
     BROKER_EVENT_WAL,
-    BROKER_EVENT_ELECT, /* u32: the life of the process, the election */
-    BROKER_EVENT_POLL,  /* u32: the life of the process; so is the last */
+    BROKER_EVENT_ELECT, /* Payload u32: the process generation and the election number. */
+    BROKER_EVENT_POLL,  /* Payload u32: the process generation, as for BROKER_EVENT_TABLES. */
     BROKER_EVENT_SEGMENT,
     BROKER_EVENT_SNAPSHOT,
     BROKER_EVENT_TABLES
@@ -264,13 +280,15 @@ static inline bool broker_serves(const struct broker *b)
     return b->state == BROKER_UP;
 }
 
-/* Its tables take part in the cluster's: it serves, or waits for them. */
+/* Returns true if a node in this state takes part in the cluster's tables, because it is up or
+ * is waiting for them. */
 static inline bool broker_runs(uint32_t state)
 {
     return state == BROKER_WAITS || state == BROKER_UP;
 }
 
-/* For events that count only while this process lives. */
+/* Returns a payload with the process generation, for events that must be ignored after a
+ * restart. */
 static inline struct payload life_of(const struct world *world, uint32_t id)
 {
     return (struct payload){.u32 = {component_at(world, id)->life}};
@@ -278,23 +296,29 @@ static inline struct payload life_of(const struct world *world, uint32_t id)
 
 /* --- broker_queue.c: the queue ---------------------------------------------------------------- */
 
-/* A message of a publisher; taken from its socket when it asks for no confirm. */
+/* Adds a published message to the queue's mailbox. `tracked` is true if the message already
+ * counts as a copy, as it does when the publisher asks for no confirm. */
 void queue_arrived(struct world *world, uint32_t id, uint32_t channel, const struct message *what,
                    bool tracked);
 void queue_acked(struct world *world, uint32_t id, uint32_t channel, const struct message *ack);
-/* Looks at what came, hands out what it can, and sees to the index. */
+/* Processes the mailbox, delivers what it can, and flushes the index if necessary. */
 void queue_turn(struct world *world, uint32_t id);
-/* All that the channel has comes back to its place. */
+/* Requeues all of the channel's unacked messages at their original positions. */
 void queue_take_back(struct world *world, uint32_t id, uint32_t channel);
-/* So many messages of a consumer came back; 0: it consumes anew. */
+/* Records that `count` messages of a consumer were requeued. A count of 0 means that it has
+ * subscribed again. */
 void queue_note_return(struct world *world, uint32_t id, uint32_t consumer, uint32_t count);
 void queue_put(struct world *world, struct broker *b, uint32_t entry, uint32_t *hint);
-void queue_pull(struct world *world, struct broker *b, uint32_t entry); /* out of the ready ones */
-uint32_t queue_row(struct world *world, struct broker *b); /* a free one; 0: there is no room */
+/* Removes the entry from the ready list. */
+void queue_pull(struct world *world, struct broker *b, uint32_t entry);
+/* Returns a free entry, or 0 if the region is full. */
+uint32_t queue_row(struct world *world, struct broker *b);
 void queue_free(struct world *world, struct broker *b, uint32_t entry);
-uint32_t queue_message_bytes(uint64_t body); /* what a message takes in memory */
-void queue_count_memory(struct world *world, uint32_t id, struct entry *e); /* what it takes now */
-void queue_load(struct world *world, uint32_t id); /* what the files held is in memory again */
+uint32_t queue_message_bytes(uint64_t body); /* Returns the memory that a message uses. */
+/* Updates the memory charged for the entry. */
+void queue_count_memory(struct world *world, uint32_t id, struct entry *e);
+/* Charges memory for the messages that were recovered from the files. */
+void queue_load(struct world *world, uint32_t id);
 void queue_settle(struct world *world, uint32_t id, uint32_t entry);
 /* Sends a ready entry, whose `consumer` has been chosen, on that consumer's channel. */
 void queue_deliver(struct world *world, uint32_t id, uint32_t channel, uint32_t entry);
@@ -302,7 +326,8 @@ void queue_expired(struct world *world, uint32_t id);
 
 /* --- broker_consumers.c ----------------------------------------------------------------------- */
 
-/* Assigns the entry to the next consumer that may have one more.  Returns its channel, or 0. */
+/* Assigns the entry to the next consumer that is below its prefetch limit. Returns its channel,
+ * or 0. */
 uint32_t broker_assign_message_to_consumer(struct world *world, struct broker *b, struct entry *e);
 /* Delivers the ready messages to the consumers that have just subscribed, one after another. */
 void broker_deliver_backlog(struct world *world, uint32_t id);
@@ -312,37 +337,40 @@ void channel_release_prefetch_slot(const struct world *world, struct channel *c,
 
 /* --- broker_channels.c: connections ----------------------------------------------------------- */
 
-/* False: the socket is no channel's. */
+/* Returns false if the socket does not belong to a channel. */
 bool channels_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what);
 void channels_read(struct world *world, uint32_t id, const struct payload *payload);
-void channels_go_on(struct world *world, uint32_t id); /* those that stopped reading */
+/* Resumes the channels that had stopped reading. */
+void channels_go_on(struct world *world, uint32_t id);
 void channels_beat(struct world *world, uint32_t id, const struct payload *payload);
 void channels_tick(struct world *world, uint32_t id, const struct payload *payload);
 void channels_hand(struct world *world, uint32_t id, uint32_t channel, uint32_t entry);
-/* Sends a message to the consumer behind the socket; false: the kernel has no room. */
+/* Sends a message to the consumer on this socket. Returns false if the send buffer is full. */
 bool channels_deliver(struct world *world, uint32_t id, uint32_t socket, uint32_t entry);
 void channels_answer(struct world *world, uint32_t id, const struct confirm *to,
                      enum amqp_type type);
-uint32_t channels_clients(const struct world *world, uint32_t id); /* connected now */
-void channels_forget(struct world *world, uint32_t id);            /* the process is gone */
+/* Returns the number of connected clients. */
+uint32_t channels_clients(const struct world *world, uint32_t id);
+void channels_forget(struct world *world, uint32_t id); /* Called at process exit. */
 void channels_block(struct world *world, uint32_t id, bool block);
-/* In good order: what another component opened at a port of this one; 0: any of them. */
+/* Gracefully closes the connections that `component` opened to `port` of this broker. For either
+ * argument, 0 matches any. */
 void channels_close_from(struct world *world, uint32_t id, uint32_t component, uint16_t port);
 
 /* --- broker_exclusive.c: a fanout exchange -----------------------------------------------------
  */
 
-/* Payloads of messages that its process has put aside. */
+/* Returns the number of message payloads that the process is holding. */
 uint64_t channels_payloads(const struct world *world, uint32_t id);
 void exclusive_hear(struct world *world, uint32_t id, uint32_t channel, const struct message *what);
-/* To each queue that is bound to the channel's exchange. */
+/* Routes the message to every queue that is bound to the channel's exchange. */
 void exclusive_publish(struct world *world, uint32_t id, uint32_t from, const struct message *what);
-void exclusive_write(struct world *world, uint32_t id, uint32_t channel); /* the kernel has room */
+/* Sends waiting messages until the send buffer is full. */
+void exclusive_write(struct world *world, uint32_t id, uint32_t channel);
 void exclusive_end(struct world *world, uint32_t id, uint32_t channel);
-void exclusive_forget(struct world *world, uint32_t id); /* the process is gone */
+void exclusive_forget(struct world *world, uint32_t id); /* Called when the process has exited. */
 
-/* --- broker_remote.c: a broker in the cluster of another's classic queue ------------------------
- */
+/* --- broker_remote.c: forwarding to a classic queue on another node --------------------------- */
 
 static inline bool remote_is(const struct world *world, uint32_t id)
 {
@@ -352,86 +380,99 @@ void remote_publish(struct world *world, uint32_t id, uint32_t channel, const st
                     bool tracked);
 void remote_consume(struct world *world, uint32_t id, uint32_t channel);
 void remote_acked(struct world *world, uint32_t id, uint32_t channel, const struct message *ack);
-void remote_pass(struct world *world, uint32_t id, uint32_t channel); /* the kernel has room */
+/* Relays deliveries until the send buffer is full. */
+void remote_pass(struct world *world, uint32_t id, uint32_t channel);
 void remote_leave(struct world *world, uint32_t id, uint32_t channel);
-void remote_home_gone(struct world *world, uint32_t id); /* the queue's broker is */
-/* This broker leaves a connection that it opened to another one: what nobody there took is lost. */
+/* Called when the broker that hosts the queue is down. */
+void remote_home_gone(struct world *world, uint32_t id);
+/* Called when this broker abandons a connection that it opened to another broker. Messages in
+ * the socket are lost unless the other broker is still reading it. */
 void remote_way_over(struct world *world, uint32_t id, uint32_t socket);
-/* False: it is another's socket. */
+/* Returns false if the socket is not used for forwarding. */
 bool remote_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what);
-void remote_forget(struct world *world, uint32_t id); /* the process is gone */
+void remote_forget(struct world *world, uint32_t id); /* Called when the process has exited. */
 
-/* --- tables.c: what the nodes of a cluster share -------------------------------------------------
- */
+/* --- tables.c: the Mnesia tables that a cluster shares ---------------------------------------- */
 
-void tables_open(struct world *world, uint32_t id);  /* the process starts */
-void tables_begin(struct world *world, uint32_t id); /* it is so far that it wants them */
-bool tables_load(struct world *world, uint32_t id);  /* false: it has to wait */
+void tables_open(struct world *world, uint32_t id); /* Called when RabbitMQ starts. */
+/* Called when the boot reaches the point where it needs the tables. */
+void tables_begin(struct world *world, uint32_t id);
+bool tables_load(struct world *world, uint32_t id); /* Returns false if the node has to wait. */
 void tables_wait(struct world *world, uint32_t id);
-bool tables_tried(struct world *world, uint32_t id); /* false: it gives up */
+/* Handles a timed-out attempt. Returns false if the node gives up. */
+bool tables_tried(struct world *world, uint32_t id);
 void tables_serve(struct world *world, uint32_t id);
 void tables_node_here(struct world *world, uint32_t id, uint32_t node);
 void tables_node_gone(struct world *world, uint32_t id, uint32_t node);
 void tables_hear(struct world *world, uint32_t id, const struct mesh_peer *from,
                  const struct message *what);
-/* They are the same in both; or the two reach each other, and they are not. */
+/* tables_shared returns true if both nodes have the same tables. tables_are_partitioned returns
+ * true if the nodes can reach each other but their tables have diverged. */
 bool tables_shared(const struct world *world, uint32_t id, uint32_t node);
 bool tables_parted(const struct world *world, uint32_t id, uint32_t node);
-/* A line in its log; the node stands there by its name. */
+/* Logs a line with the node's name between `before` and `after`. */
 void tables_log(struct world *world, uint32_t id, const char *before, uint32_t node,
                 const char *after);
 
 /* --- partition.c: cluster_partition_handling ---------------------------------------------------
  */
 
-/* The nodes that went while this one ran, a bit for each; is this one among them? */
+/* partition_of returns a bitmask of the nodes that went down while this one was running.
+ * partition_has returns true if this node is in `nodes`. */
 uint64_t partition_of(const struct world *world, uint32_t id);
 bool partition_has(const struct world *world, uint32_t id, uint64_t nodes);
-void partition_lost(struct world *world, uint32_t id);   /* the connection to a node */
-bool partition_pauses(struct world *world, uint32_t id); /* since one that it lost lives */
+/* Called when the connection to a node is lost. */
+void partition_lost(struct world *world, uint32_t id);
+/* Handles a partial partition. Returns true if the node pauses. */
+bool partition_pauses(struct world *world, uint32_t id);
 void partition_hear(struct world *world, uint32_t id, const struct message *what);
-void partition_look(struct world *world, uint32_t id); /* each second */
+void partition_look(struct world *world, uint32_t id); /* Called every second. */
 
 /* --- broker.c --------------------------------------------------------------------------------- */
 
-void broker_look(struct world *world, uint32_t id); /* it waits: does it have its tables now? */
-/* RabbitMQ stops in its Erlang node, and starts there again. */
+/* Completes the boot if the tables that the broker is waiting for are available. */
+void broker_look(struct world *world, uint32_t id);
+/* These stop and start the RabbitMQ application inside its Erlang node. */
 void broker_stop_app(struct world *world, uint32_t id);
 void broker_start_app(struct world *world, uint32_t id);
 
-/* --- broker_dead_letters.c: messages that died
- * ------------------------------------------------------
- */
+/* --- broker_dead_letters.c: dead-lettering ---------------------------------------------------- */
 
-/* Is there a queue for them? */
+/* Returns true if a dead-letter queue is configured. */
 bool letters_wanted(const struct world *world, uint32_t id);
 /* Drops the message instead if it would complete a cycle without a rejection. */
 void letters_send(struct world *world, uint32_t id, uint32_t entry, enum ledger_cause cause);
-void letters_write(struct world *world, uint32_t id);                /* what waits */
-void letters_leave(struct world *world, uint32_t id, uint32_t node); /* 0: whoever it is */
-/* False: it is another's socket. */
+void letters_write(struct world *world, uint32_t id); /* Sends those that wait. */
+/* Closes the dead-letter connection if it leads to `node`, or if `node` is 0. */
+void letters_leave(struct world *world, uint32_t id, uint32_t node);
+/* Returns false if the socket is not the dead-letter connection. */
 bool letters_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what);
-void letters_take_back(struct world *world, uint32_t id); /* the process is gone */
-void letters_lose(struct world *world, uint32_t id, enum ledger_cause cause); /* the same */
+/* Requeues the unsent dead letters when the process has exited. */
+void letters_take_back(struct world *world, uint32_t id);
+/* Drops the unsent dead letters when the process has exited. */
+void letters_lose(struct world *world, uint32_t id, enum ledger_cause cause);
 
-/* --- broker_index.c: what the disk has -------------------------------------------------------- */
+/* --- broker_index.c: the on-disk queue index -------------------------------------------------- */
 
-/* "mq/segment-3": the number is one less; 0: it has none. */
+/* Builds a file name such as "mq/segment-3". The suffix is `number` minus 1, and is omitted if
+ * `number` is 0. */
 void index_name_file(const struct world *world, uint32_t id, struct text *name, const char *end,
                      uint64_t number);
-/* The `list_destroyed` of its struct kind (broker_destroyed.c). */
+/* The `list_destroyed` callback of struct kind (broker_destroyed.c). */
 void broker_list_destroyed_messages(const struct world *world, uint32_t id,
                                     struct destroyed_copies *copies);
-void index_open(struct world *world, uint32_t id); /* the process starts from its files */
+void index_open(struct world *world, uint32_t id); /* Opens the index files at startup. */
 void index_published(struct world *world, uint32_t id, struct entry *entry);
 void index_given(struct world *world, uint32_t id, const struct entry *entry);
-/* Its ack; false: the index never had it. */
+/* Records the entry's ack. Returns false if the entry was never in the index. */
 bool index_acked(struct world *world, uint32_t id, struct entry *entry);
-void index_see_to(struct world *world, uint32_t id); /* the queue has nothing else to do */
-bool index_flush(struct world *world, uint32_t id);  /* false: there is nothing to write */
+/* Flushes now or sets the idle timer. Called when the queue has nothing else to do. */
+void index_see_to(struct world *world, uint32_t id);
+bool index_flush(struct world *world, uint32_t id); /* Returns false if no flush was started. */
 void index_synced(struct world *world, uint32_t id, const struct payload *payload);
 void index_idle(struct world *world, uint32_t id);
-/* The process or the power is gone: what the files do not have is lost. */
+/* Discards everything that is not in the files, after the process has exited or the power has
+ * failed. */
 void index_sift(struct world *world, uint32_t id, enum ledger_cause cause);
 
 /* --- broker_alarm.c --------------------------------------------------------------------------- */
@@ -439,7 +480,8 @@ void index_sift(struct world *world, uint32_t id, enum ledger_cause cause);
 void alarm_start(struct world *world, uint32_t id);
 void alarm_memory(struct world *world, uint32_t id);
 void alarm_disk(struct world *world, uint32_t id);
-void alarm_changed(struct world *world, uint32_t id, unsigned parameter); /* a new limit */
+/* Checks an alarm again after its limit has changed. */
+void alarm_changed(struct world *world, uint32_t id, unsigned parameter);
 
 /* --- broker_admin.c ----------------------------------------------------------------------------
  */
@@ -450,7 +492,7 @@ bool broker_tell(struct world *world, uint32_t id, const struct command *words, 
 /* --- raft_nodes.c: names in to= and from= -------------------------------------------------------
  */
 
-/* One rabbitmq, or several that keep a queue together. */
+/* Checks that the names are one RabbitMQ broker, or several that share a queue. */
 bool broker_check_names(const struct world *world, const char *names, unsigned parameter,
                         struct error *error);
 

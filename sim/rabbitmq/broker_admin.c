@@ -1,4 +1,4 @@
-/* `tell NAME rabbitmqctl ...`: what rabbitmqctl of RabbitMQ 3.10 prints. */
+/* Implements `tell NAME rabbitmqctl ...` with the output of RabbitMQ 3.10's rabbitmqctl. */
 #include <string.h>
 
 #include "sim/rabbitmq/broker.h"
@@ -15,7 +15,7 @@ static uint64_t consumers(const struct world *world, const struct broker *b)
     return count;
 }
 
-/* False: there is no such column. */
+/* Returns false if there is no such column. */
 static bool column_add(const struct world *world, uint32_t id, const char *name,
                        struct text *answer)
 {
@@ -41,7 +41,7 @@ static bool column_add(const struct world *world, uint32_t id, const char *name,
     return false;
 }
 
-/* words: the columns. */
+/* `words` lists the columns to print. */
 static bool queues_tell(const struct world *world, uint32_t id, const struct command *words,
                         struct text *answer, struct error *error)
 {
@@ -63,14 +63,14 @@ static bool queues_tell(const struct world *world, uint32_t id, const struct com
     return true;
 }
 
-/* --- the cluster ------------------------------------------------------------------------------ */
+/* --- Cluster commands ------------------------------------------------------------------------- */
 
 static void node_line(const struct world *world, uint32_t node, struct text *answer)
 {
     text_printf(answer, "rabbit@%s\n", component_at(world, node)->name);
 }
 
-/* What this node says; the real command asks the others, too. */
+/* Prints only this node's view, whereas the real command also queries the other nodes. */
 static void cluster_tell(struct world *world, uint32_t id, struct text *answer)
 {
     const char *none = "(none)\n";

@@ -1,9 +1,9 @@
 /*
- * Alarms: while memory or disk is short, the broker reads from no publisher.
+ * Memory and disk alarms. While either resource is low, the broker stops reading from publishers.
  *
- * vm_memory_monitor looks each second, rabbit_disk_monitor the more often the closer the limit is:
- * at least each 10 s, and each 100 ms at most.  A new limit is looked at when it is set
- * (rabbit.alarm.1).
+ * vm_memory_monitor checks every second. rabbit_disk_monitor checks more often as free space
+ * approaches the limit, at intervals between 100 ms and 10 s. A new limit is checked as soon as it
+ * is set (rabbit.alarm.1).
  */
 #include "sim/machine/machine.h"
 #include "sim/rabbitmq/broker.h"
@@ -11,7 +11,7 @@
 #define MEMORY_EVERY_NS SECOND_NS /* DEFAULT_MEMORY_CHECK_INTERVAL */
 #define DISK_SELDOM_NS  (10 * SECOND_NS)
 #define DISK_OFTEN_NS   (100 * MS_NS)
-#define FAST_RATE       250000u /* bytes in a millisecond */
+#define FAST_RATE       250000u /* The assumed fill rate, in bytes per millisecond. */
 
 static void alarm_set(struct world *world, uint32_t id, enum alarm alarm, bool on)
 {
@@ -53,7 +53,7 @@ static uint64_t disk_next_ns(uint64_t left, uint64_t limit)
                                        : ideal_ns;
 }
 
-/* When to look again. */
+/* Checks the free disk space, and returns the delay until the next check. */
 static uint64_t disk_look(struct world *world, uint32_t id)
 {
     uint32_t machine = component_at(world, id)->machine;

@@ -1,9 +1,10 @@
 /*
- * A broker's connections: what comes on them, and what goes out.
+ * Handles a broker's connections: incoming frames, deliveries, confirms and heartbeats.
  *
- * Each is read by a process of its own, which takes what waits in its socket at once.  During an
- * alarm none is read that has published (rabbit.alarm.1).  Who consumes and is not heard for two
- * checks in a row is closed (rabbit_heartbeat; rabbit.consumer-dies.1).
+ * Each connection is read by its own Erlang process, which takes the messages waiting in its socket
+ * as a batch. During an alarm, connections that have published are not read (rabbit.alarm.1). A
+ * consumer that sends nothing for two consecutive heartbeat checks is disconnected
+ * (rabbit_heartbeat; rabbit.consumer-dies.1).
  */
 #include "sim/rabbitmq/broker.h"
 
@@ -12,15 +13,16 @@
 #include "sim/net/payload.h"
 #include "sim/net/tcp/tcp.h"
 
-/* CPU time of a message that is published, and of one that is handed out or acked: that of one more
- * queue (rabbit.fanout.1: 88 us with one queue, 13 us for each further one). */
+/* The CPU time to publish a message, and to deliver or ack one. The latter is taken to be the
+ * cost of one additional queue (rabbit.fanout.1: 88 us with one queue, 13 us for each further
+ * one). */
 #define PUBLISH_NS  (88 * US_NS)
 #define DELIVER_NS  (13 * US_NS)
 #define READ_MOST   64u
 #define TICK_NS     (60 * SECOND_NS) /* channel_tick_interval */
 #define SILENT_MOST 2u
 
-/* --- coming and going ------------------------------------------------------------------------- */
+/* --- Opening and closing ---------------------------------------------------------------------- */
 
 static struct payload name_of(const struct channel *c, uint32_t channel)
 {
@@ -49,7 +51,7 @@ COLD static void channel_open(struct world *world, uint32_t id, uint32_t socket)
     tcp_set_option(world, socket, id, TCP_OPTION_NODELAY, 1);
 }
 
-/* What it held is in hand, and gone when the event is over. */
+/* Releases the held message, which stays valid until the end of the current event. */
 static void held_drop(struct world *world, struct channel *c)
 {
     if ((c->flags & CHANNEL_HOLDS) != 0)
@@ -68,7 +70,7 @@ uint64_t channels_payloads(const struct world *world, uint32_t id)
     return count;
 }
 
-/* Its socket is closed, or is about to be. */
+/* Cleans up a channel whose socket is closed or about to be closed. */
 COLD static void channel_gone(struct world *world, uint32_t id, uint32_t channel)
 {
     struct broker *b = broker_of(world, id);
@@ -127,7 +129,7 @@ void channels_forget(struct world *world, uint32_t id)
     vector_clear(&world->region, &b->returns);
 }
 
-/* --- what goes out ---------------------------------------------------------------------------- */
+/* --- Sending ---------------------------------------------------------------------------------- */
 
 void channels_answer(struct world *world, uint32_t id, const struct confirm *to,
                      enum amqp_type type)
@@ -159,7 +161,7 @@ bool channels_deliver(struct world *world, uint32_t id, uint32_t socket, uint32_
     return true;
 }
 
-/* Writes what the kernel takes. */
+/* Writes pending deliveries until the send buffer is full. */
 static void channel_write(struct world *world, uint32_t id, uint32_t channel)
 {
     struct broker *b = broker_of(world, id);
@@ -199,9 +201,9 @@ void channels_hand(struct world *world, uint32_t id, uint32_t channel, uint32_t 
     channel_write(world, id, channel);
 }
 
-/* --- what comes ------------------------------------------------------------------------------- */
+/* --- Receiving -------------------------------------------------------------------------------- */
 
-/* Starts on what waits in the socket. */
+/* Starts processing the messages that are waiting in the socket. */
 static void channel_read(struct world *world, uint32_t id, uint32_t channel)
 {
     struct broker *b = broker_of(world, id);
@@ -226,8 +228,8 @@ static void channel_read(struct world *world, uint32_t id, uint32_t channel)
     b->owed_ns = 0;
 }
 
-/* Who takes what goes out on a socket: its other end, or who consumes there when that is a broker
- * that passes everything on. */
+/* Returns the component that consumes from a socket. This is the peer, unless the peer is a
+ * relaying broker, in which case it is that broker's consumer. */
 static uint32_t consumer_behind(const struct world *world, uint32_t peer, uint32_t socket)
 {
     if (peer == 0 || component_at(world, peer)->kind != KIND_RABBITMQ)
@@ -266,7 +268,7 @@ static void publish(struct world *world, uint32_t id, uint32_t channel, const st
     struct broker *b = broker_of(world, id);
     struct channel *c = channel_at(world, b, channel);
     c->flags |= CHANNEL_PUBLISHED;
-    if (b->alarms != 0) { /* it is read, and goes no further */
+    if (b->alarms != 0) { /* The message has been read, but is held until the alarm clears. */
         c->held = *what;
         payload_keep(world, what);
         c->flags |= CHANNEL_BLOCKED | CHANNEL_HOLDS;
@@ -334,7 +336,7 @@ static void channel_hear(struct world *world, uint32_t id, uint32_t channel,
         else
             queue_acked(world, id, channel, what);
         break;
-    case AMQP_CLOSE: /* it says goodbye */
+    case AMQP_CLOSE: /* The peer closes the channel. */
         answer = amqp_message(AMQP_CLOSE);
         c->flags |= CHANNEL_CLOSED;
         queue_take_back(world, id, channel);
@@ -439,10 +441,10 @@ bool channels_socket(struct world *world, uint32_t id, uint32_t socket, enum soc
     return true;
 }
 
-/* --- silent connections, and consumers that never ack ----------------------------------------- */
+/* --- Heartbeats and ack timeouts -------------------------------------------------------------- */
 
-/* Sends a heartbeat each half interval; checks each full interval whether the peer sent
- * anything. */
+/* Sends a heartbeat every half interval, and checks every full interval whether the peer has
+ * sent anything. */
 void channels_beat(struct world *world, uint32_t id, const struct payload *payload)
 {
     struct broker *b = broker_of(world, id);
@@ -453,7 +455,8 @@ void channels_beat(struct world *world, uint32_t id, const struct payload *paylo
     struct channel *c = channel_at(world, b, channel);
     const struct message beat = amqp_message(AMQP_HEARTBEAT);
     tcp_send(world, c->socket, id, &beat);
-    if (c->beats++ % 2 != 0 && (c->flags & CHANNEL_BLOCKED) == 0) { /* else it is not read */
+    /* A blocked channel is not read, so it is not checked. */
+    if (c->beats++ % 2 != 0 && (c->flags & CHANNEL_BLOCKED) == 0) {
         c->silent = c->heard == c->heard_before ? c->silent + 1 : 0;
         c->heard_before = c->heard;
     }
@@ -466,7 +469,8 @@ void channels_beat(struct world *world, uint32_t id, const struct payload *paylo
     world_after(world, heartbeat_ns / 2, id, BROKER_EVENT_BEAT, payload);
 }
 
-/* The channel is closed, and the worker is told why (rabbit.ack-timeout.1). */
+/* Closes the channel, and notifies the consumer, if a delivery has been unacked for longer than
+ * consumer_timeout (rabbit.ack-timeout.1). */
 void channels_tick(struct world *world, uint32_t id, const struct payload *payload)
 {
     struct broker *b = broker_of(world, id);

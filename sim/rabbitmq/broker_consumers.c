@@ -1,7 +1,7 @@
 /*
- * Which consumer of a classic queue gets the next message.
+ * Chooses which consumer of a classic queue receives the next message.
  *
- * A connection can have several consumers, as Spring's listener container opens them.  Each has its
+ * A connection can have several consumers, as Spring's listener container opens them. Each has its
  * own prefetch limit and its own turn in the round robin.
  */
 #include <assert.h>

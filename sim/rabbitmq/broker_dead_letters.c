@@ -1,10 +1,10 @@
 /*
- * Dead letters: messages that expired, had no room or were rejected go to another queue.
+ * Dead-lettering: messages that expire, overflow the queue or are rejected go to another queue.
  *
- * Each is published there once, without a confirm, and forgotten: while that queue's node is away,
- * or when the connection to it breaks, it is lost (rabbit_dead_letter.erl; at-most-once, which is
- * the default of a quorum queue, too).  A message that is refused (reject-publish) is none
- * (rabbit.dead-letter.1).
+ * Each dead letter is published once, without a confirm, and then forgotten. It is therefore lost
+ * if the target queue's node is down or the connection to it breaks (rabbit_dead_letter.erl). This
+ * is the at-most-once strategy, which is also the default for quorum queues. A publish that
+ * reject-publish refuses is not dead-lettered (rabbit.dead-letter.1).
  */
 #include "sim/net/connector.h"
 #include "sim/net/tcp/tcp.h"
@@ -28,12 +28,13 @@ static void letter_lose(struct world *world, uint32_t id, uint32_t entry, enum l
     const uint64_t write = entry_at(world, b, entry)->write;
     b->dropped++;
     trace(world, id, TRACE_QUEUE_DROPPED, write, trace_lost(0, (unsigned)cause, 0));
-    message_tracking_copy(world, write); /* so that the loss is noted under its cause */
+    /* Hold an extra copy, so that the loss is recorded under `cause`. */
+    message_tracking_copy(world, write);
     queue_settle(world, id, entry);
     message_tracking_drop(world, write, cause);
 }
 
-/* False: the kernel has no room. */
+/* Returns false if the send buffer is full. */
 static bool letter_write(struct world *world, uint32_t id, uint32_t entry, uint32_t target)
 {
     struct broker *b = broker_of(world, id);
@@ -81,7 +82,9 @@ void letters_write(struct world *world, uint32_t id)
     const struct mesh_peer *there = target == 0 ? NULL : mesh_meet(world, id, target);
     const bool up = there != NULL && there->up != 0;
     if (there != NULL && there->known == 0)
-        return; /* it was named just now, or this broker has just started */
+        /* The target's state is unknown, because it was just configured or this broker has just
+         * started. */
+        return;
     while (b->letters.first != 0) {
         uint32_t entry = b->letters.first;
         if (up && b->letters_socket != 0 && tcp_peer(world, b->letters_socket, id) != target)
@@ -127,7 +130,7 @@ bool letters_socket(struct world *world, uint32_t id, uint32_t socket, enum sock
     return true;
 }
 
-/* In the queue again: the next start finds them there. */
+/* Puts the unsent dead letters back in the queue, where the next start finds them. */
 void letters_take_back(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);

@@ -1,8 +1,11 @@
-/* The messages that a RabbitMQ node will drop when it starts and finds that its files are gone. */
+/*
+ * Lists the messages that a RabbitMQ node will lose when it starts and finds that its files are
+ * gone.
+ */
 #include "sim/machine/machine.h"
 #include "sim/rabbitmq/broker.h"
 
-/* A start looks for the same file (index_open, raft_log_open). */
+/* Checks for the same file that startup looks for (index_open, raft_log_open). */
 static bool broker_has_lost_files(const struct world *world, uint32_t id)
 {
     char name[48];

@@ -1,22 +1,23 @@
 /*
- * Exclusive queues behind a fanout exchange: each message is copied to every one that is bound.
+ * Exclusive queues behind a fanout exchange, which copies each message to every bound queue.
  *
- * Such a queue lives in memory, and ends with its connection.  Its consumer acks nothing: what the
- * kernel takes has left.  One that reads nothing keeps its connection, and its copies wait here,
- * until the alarm stops all publishers; with no queue bound a message is confirmed, and gone
- * (rabbit.fanout.1, rabbit.max-length.1).
+ * An exclusive queue exists only in memory and is deleted with its connection. Its consumer sends
+ * no acks, so a message leaves the queue once it is written to the socket. A consumer that stops
+ * reading keeps its connection, and its messages accumulate until the alarm blocks all publishers.
+ * If no queue is bound, a message is confirmed and then discarded (rabbit.fanout.1,
+ * rabbit.max-length.1).
  */
 #include "sim/net/bus_message.h"
 #include "sim/net/tcp/tcp.h"
 #include "sim/rabbitmq/broker.h"
 
-#define MORE_QUEUE_NS (13 * US_NS) /* CPU time of each further queue (rabbit.fanout.1) */
+#define MORE_QUEUE_NS (13 * US_NS) /* CPU time for each additional queue (rabbit.fanout.1). */
 
 struct copy {
     uint32_t next;
     uint32_t body_bytes;
     uint64_t word;
-    ref post; /* of a chat: sim/net/bus_message.h; 0 none */
+    ref post; /* The chat message (sim/net/bus_message.h), or 0. */
     uint32_t unused;
 };
 
@@ -69,7 +70,7 @@ static void copy_put(struct world *world, uint32_t id, uint32_t channel, const s
     struct broker *b = broker_of(world, id);
     uint32_t copy = rows_take(&world->region, &b->copies, sizeof(struct copy));
     if (copy == 0)
-        return; /* the region is full: the world stops */
+        return; /* The region is full, so the simulation stops. */
     *copy_at(world, b, copy) = (struct copy){.body_bytes = (uint32_t)what->amqp.body_bytes,
                                              .word = what->amqp.key,
                                              .post = bus_message_of(what)};

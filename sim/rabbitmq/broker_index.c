@@ -1,24 +1,26 @@
 /*
- * The index of a durable queue: which persistent messages it has, on the disk.
+ * The on-disk index of a durable queue, which records its persistent messages.
  *
- * Publishes, deliveries and acks are records.  They wait in memory until a confirm asks for them,
- * until the queue was idle for 0.2 s, or until there are 32768 since the journal was emptied; then
- * they are written and synced, and the queue stands still meanwhile.  What waits dies with the
- * process: publishes without confirms are lost, and acks are forgotten (rabbit.loss.1,
- * rabbit.twice.1, rabbit.journal.1; rabbit_queue_index.erl, rabbit_amqqueue_process.erl).
+ * Publishes, deliveries and acks each add a record. Records stay in memory until a confirm needs
+ * them, until the queue has been idle for 0.2 s, or until more than 32768 have accumulated since
+ * the journal was emptied. They are then written and synced, which blocks the queue. Records that
+ * are still in memory are lost with the process, so publishes without confirms are lost and acks
+ * are forgotten (rabbit.loss.1, rabbit.twice.1, rabbit.journal.1; rabbit_queue_index.erl,
+ * rabbit_amqqueue_process.erl).
  *
- * A full journal is emptied into segments, one for 16384 places of the queue, and so is that of a
- * queue that rests for a second; a segment is removed when all of its messages are acked.
+ * When the journal is full, or the queue has been idle for a second, the journal is emptied into
+ * segment files that each cover 16384 queue positions. A segment is deleted when all of its
+ * messages have been acked.
  */
 #include "sim/machine/machine.h"
 #include "sim/rabbitmq/broker.h"
 
 #define IDLE_NS        (200 * MS_NS) /* SYNC_INTERVAL */
-#define HIBERNATE_NS   SECOND_NS     /* HIBERNATE_AFTER_MIN: then the journal is emptied */
+#define HIBERNATE_NS   SECOND_NS     /* HIBERNATE_AFTER_MIN, after which the journal is emptied. */
 #define JOURNAL_MOST   32768u        /* queue_index_max_journal_entries */
 #define SEGMENT_PLACES 16384u
-#define PUBLISH_BYTES  60u /* beside the body: id, expiry, properties */
-#define MARK_BYTES     8u  /* of a delivery or an ack */
+#define PUBLISH_BYTES  60u /* Overhead besides the body: id, expiry and properties. */
+#define MARK_BYTES     8u  /* The size of a delivery or ack record. */
 
 void index_name_file(const struct world *world, uint32_t id, struct text *name, const char *end,
                      uint64_t number)
@@ -29,7 +31,7 @@ void index_name_file(const struct world *world, uint32_t id, struct text *name, 
         text_add_u64(name, number - 1);
 }
 
-/* --- records ---------------------------------------------------------------------------------- */
+/* --- Records ---------------------------------------------------------------------------------- */
 
 static void record_add(struct broker *b, uint64_t bytes)
 {
@@ -63,7 +65,7 @@ bool index_acked(struct world *world, uint32_t id, struct entry *entry)
     return true;
 }
 
-/* --- writing ---------------------------------------------------------------------------------- */
+/* --- Writing ---------------------------------------------------------------------------------- */
 
 static struct segment *segment_of(struct world *world, uint32_t id, uint64_t place)
 {
@@ -84,7 +86,8 @@ static struct segment *segment_of(struct world *world, uint32_t id, uint64_t pla
     return segment;
 }
 
-/* What is not acked goes from the journal to its segments.  False: the disk is full. */
+/* Moves the unacked messages from the journal to their segments. Returns false if the disk is
+ * full. */
 static bool journal_empty(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
@@ -112,8 +115,8 @@ static bool journal_write(struct world *world, uint32_t id)
     return false;
 }
 
-/* Looks again when it will have rested long enough: for the records that wait, or for the journal.
- */
+/* Sets the timer for when the queue will have been idle long enough to flush the pending records
+ * or to empty the journal. */
 static void idle_arm(struct world *world, uint32_t id)
 {
     static const struct payload nothing;
@@ -134,7 +137,7 @@ static bool flush(struct world *world, uint32_t id, bool empties)
     if (!(empties ? journal_empty(world, id) : journal_write(world, id))) {
         component_log(world, id, "queue index: no space left on device");
         b->active_ns = world->now_ns;
-        idle_arm(world, id); /* it tries again */
+        idle_arm(world, id); /* Retry later. */
         return false;
     }
     b->written = b->flush++;
@@ -190,9 +193,9 @@ void index_idle(struct world *world, uint32_t id)
         flush(world, id, true);
 }
 
-/* --- on the disk ------------------------------------------------------------------------------ */
+/* --- After the sync --------------------------------------------------------------------------- */
 
-/* The last of its messages is acked: the file goes. */
+/* Removes a message from its segment, and deletes the file once its last message has been acked. */
 static void segment_leave(struct world *world, uint32_t id, uint64_t place)
 {
     struct broker *b = broker_of(world, id);
@@ -205,7 +208,7 @@ static void segment_leave(struct world *world, uint32_t id, uint64_t place)
         (struct segment){0};
 }
 
-/* Acks that the disk has are over. */
+/* Frees the entries whose acks are on disk. */
 static void settled_free(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
@@ -247,9 +250,10 @@ void index_synced(struct world *world, uint32_t id, const struct payload *payloa
     }
 }
 
-/* --- after a fault ---------------------------------------------------------------------------- */
+/* --- Crash recovery --------------------------------------------------------------------------- */
 
-/* Is all that was written on the disk by now?  The kernel goes on when the process is dead. */
+/* Returns true if everything that was written has reached the disk. The kernel keeps flushing
+ * after the process has died. */
 static bool all_durable(const struct world *world, const struct broker *b)
 {
     bool durable =
@@ -262,7 +266,7 @@ static bool all_durable(const struct world *world, const struct broker *b)
     return durable;
 }
 
-/* Acks that no file has: their messages come again. */
+/* Requeues the messages whose acks were not persisted, and returns their number. */
 static uint32_t settled_return(struct world *world, uint32_t id, uint32_t limit)
 {
     struct broker *b = broker_of(world, id);
@@ -294,7 +298,7 @@ static uint32_t ready_sift(struct world *world, uint32_t id, uint32_t limit,
         struct entry *e = entry_at(world, b, entry);
         next = e->after;
         if (cause != LOST_SHUTDOWN)
-            e->flags |= AMQP_REDELIVERED; /* every message, even one that was never delivered */
+            e->flags |= AMQP_REDELIVERED; /* This includes messages that were never delivered. */
         if (e->published != 0 && e->published <= limit)
             continue;
         queue_pull(world, b, entry);
@@ -305,7 +309,7 @@ static uint32_t ready_sift(struct world *world, uint32_t id, uint32_t limit,
     return lost;
 }
 
-/* What the queue had not looked at: publishes are gone, and acks were never there. */
+/* Discards the queue's mailbox. Its publishes are lost, and its acked messages are requeued. */
 static uint32_t mail_sift(struct world *world, uint32_t id, enum ledger_cause cause)
 {
     struct broker *b = broker_of(world, id);
@@ -355,7 +359,7 @@ void index_open(struct world *world, uint32_t id)
     struct text name = TEXT(words);
     index_name_file(world, id, &name, "journal", 0);
     b->file = file_find(world, id, words);
-    if (b->file == 0) { /* a new disk, or the first start */
+    if (b->file == 0) { /* This is a new disk or the first start. */
         b->written = b->synced = 0;
         index_sift(world, id, LOST_DISK);
         vector_clear(&world->region, &b->segments);

@@ -1,4 +1,4 @@
-/* The tables of the kind `rabbitmq`: its parameters and its metrics. */
+/* The parameter and metric tables of the `rabbitmq` component. */
 #include "sim/rabbitmq/broker.h"
 
 #define YEAR_NS (365 * 86400 * SECOND_NS)

@@ -1,18 +1,21 @@
 /*
- * The queue: messages in their places, to consumers in turn, and back when a consumer is gone.
+ * The classic queue, which keeps messages in order, delivers them to consumers round robin, and
+ * requeues them when a consumer disconnects.
  *
- * rabbit.consumer-dies.1, rabbit.max-length.1, rabbit.dead-letter.1: unacked messages return to
- * their old places; only ready ones count for max-length; only the first one expires.
+ * Unacked messages return to their original positions, only ready messages count toward max-length,
+ * and only the message at the head expires (rabbit.consumer-dies.1, rabbit.max-length.1,
+ * rabbit.dead-letter.1).
  */
 #include "sim/engine/hot.h"
 #include "sim/rabbitmq/broker.h"
 
-/* What a message of 1000 bytes takes in memory, and of a lazy queue (rabbit.lazy.1). */
+/* The memory used by a 1000-byte message, in a normal queue and in a lazy queue (rabbit.lazy.1). */
 #define MESSAGE_BYTES 959u
 #define BODY_IN_IT    1000u
 #define LAZY_BYTES    3u
-#define QUORUM_BYTES  32u  /* its body is on the disk only, once the log moves on (raft_log.c) */
-#define MAIL_MOST     400u /* credit_flow_default_credit: then a channel waits for the queue */
+#define QUORUM_BYTES  32u /* The body is only on disk once the log has rolled over (raft_log.c). */
+/* credit_flow_default_credit. At this mailbox size, channels wait for the queue. */
+#define MAIL_MOST 400u
 
 uint32_t queue_message_bytes(uint64_t body)
 {
@@ -33,7 +36,7 @@ void queue_count_memory(struct world *world, uint32_t id, struct entry *e)
     b->content_bytes += e->memory_bytes;
 }
 
-/* --- rows ------------------------------------------------------------------------------------- */
+/* --- Entries ---------------------------------------------------------------------------------- */
 
 uint32_t queue_row(struct world *world, struct broker *b)
 {
@@ -54,7 +57,8 @@ void queue_free(struct world *world, struct broker *b, uint32_t entry)
     b->free_entries = entry;
 }
 
-/* It joins the ready ones, or leaves them. */
+/* Updates the counters when an entry joins the ready list (`delta` is 1) or leaves it
+ * (UINT32_MAX, that is, -1). */
 static void ready_count(struct broker *b, const struct entry *e, uint32_t one)
 {
     b->ready_count += one;
@@ -72,12 +76,12 @@ void queue_pull(struct world *world, struct broker *b, uint32_t entry)
     ready_count(b, entry_at(world, b, entry), UINT32_MAX);
 }
 
-/* Into the ready ones by its place.  Those that come back do so in about their order: the last one
- * that was put in is a good place to look from. */
+/* Inserts the entry into the ready list by its position. Requeued messages arrive roughly in
+ * order, so the search starts from the previously inserted entry, `*hint`. */
 void queue_put(struct world *world, struct broker *b, uint32_t entry, uint32_t *hint)
 {
     struct entry *e = entry_at(world, b, entry);
-    uint32_t after = *hint; /* it comes behind this one */
+    uint32_t after = *hint; /* The entry is inserted after this one. */
     if (after == 0 && b->ready.last != 0 && entry_at(world, b, b->ready.last)->place < e->place)
         after = b->ready.last;
     while (after != 0 && entry_at(world, b, after)->place > e->place)
@@ -112,7 +116,7 @@ void queue_load(struct world *world, uint32_t id)
     }
 }
 
-/* --- what comes ------------------------------------------------------------------------------- */
+/* --- Incoming publishes and acks -------------------------------------------------------------- */
 
 static void mail_put(struct world *world, struct broker *b, uint32_t entry)
 {
@@ -127,7 +131,7 @@ void queue_arrived(struct world *world, uint32_t id, uint32_t channel, const str
     struct broker *b = broker_of(world, id);
     uint32_t entry = queue_row(world, b);
     if (entry == 0)
-        return; /* the region is full: the world stops */
+        return; /* The region is full, so the simulation stops. */
     const struct channel *c = channel_at(world, b, channel);
     struct entry *e = entry_at(world, b, entry);
     *e = (struct entry){.write = (uint32_t)what->amqp.write,
@@ -160,7 +164,7 @@ void queue_acked(struct world *world, uint32_t id, uint32_t channel, const struc
     mail_put(world, b, (uint32_t)tag);
 }
 
-/* --- what leaves ------------------------------------------------------------------------------ */
+/* --- Removing messages ------------------------------------------------------------------------ */
 
 /* The broker forgets an acked message; the index on the disk may still list it. */
 void queue_settle(struct world *world, uint32_t id, uint32_t entry)
@@ -190,13 +194,13 @@ COLD static void entry_discard(struct world *world, uint32_t id, uint32_t entry,
     }
     b->dropped++;
     trace(world, id, TRACE_QUEUE_DROPPED, write, trace_lost(0, (unsigned)cause, 0));
-    /* holds a copy, so that the loss is noted under `cause`, not LOST_WORKER */
+    /* Hold an extra copy, so that the loss is recorded under `cause` rather than LOST_WORKER. */
     message_tracking_copy(world, write);
     queue_settle(world, id, entry);
     message_tracking_drop(world, write, cause);
 }
 
-/* The first one leaves without a consumer. */
+/* Dead-letters or drops the message at the head of the queue. */
 COLD static void drop_first(struct world *world, uint32_t id, enum ledger_cause cause)
 {
     struct broker *b = broker_of(world, id);
@@ -229,7 +233,8 @@ static void answer(struct world *world, uint32_t id, const struct entry *e, enum
         channels_answer(world, id, &to, type);
 }
 
-/* A full queue that refuses: who asked for a confirm is told so, others are not. */
+/* Rejects a publish because the queue is full. Only a publisher that asked for a confirm is
+ * notified. */
 COLD static void reject(struct world *world, uint32_t id, uint32_t entry)
 {
     struct broker *b = broker_of(world, id);
@@ -243,7 +248,7 @@ COLD static void reject(struct world *world, uint32_t id, uint32_t entry)
     queue_free(world, b, entry);
 }
 
-/* --- the queue's process ---------------------------------------------------------------------- */
+/* --- The queue's process ---------------------------------------------------------------------- */
 
 static void take_in(struct world *world, uint32_t id, uint32_t entry)
 {
@@ -275,7 +280,7 @@ static void take_in(struct world *world, uint32_t id, uint32_t entry)
     queue_count_memory(world, id, e);
 }
 
-/* What waits beyond the limit leaves at the head, after consumers had their turn. */
+/* Drops messages from the head until the queue is within max-length. Consumers are served first. */
 static void shorten(struct world *world, uint32_t id)
 {
     const struct broker *b = broker_of(world, id);
@@ -340,7 +345,8 @@ static void mail_read(struct world *world, uint32_t id)
         b->active_ns = world->now_ns;
         if (e->state == ENTRY_ARRIVED) {
             take_in(world, id, entry);
-            hand_out(world, id); /* a consumer that waits has it before the limit counts it */
+            /* A waiting consumer gets the message before it counts toward the limit. */
+            hand_out(world, id);
             shorten(world, id);
             continue;
         }
@@ -418,13 +424,14 @@ void queue_take_back(struct world *world, uint32_t id, uint32_t channel)
     }
     for (uint32_t i = b->mail.first; i != 0; i = entry_at(world, b, i)->after)
         if (entry_at(world, b, i)->channel == channel)
-            entry_at(world, b, i)->channel = 0; /* its ack counts all the same */
+            entry_at(world, b, i)->channel = 0; /* The ack is still applied. */
     while (c->unacked.first != 0) {
         uint32_t entry = c->unacked.first;
         struct entry *e = entry_at(world, b, entry);
         sent = sent && entry != unsent;
         row_list_take_out(entry_links(world, b), &c->unacked, entry);
-        if (e->state == ENTRY_WRITING) { /* acked already: it went with the connection */
+        /* Already acked automatically, so it is lost with the connection. */
+        if (e->state == ENTRY_WRITING) {
             queue_settle(world, id, entry);
             continue;
         }

@@ -1,18 +1,18 @@
 /*
- * A broker in the cluster of a classic queue that another one has.
+ * Forwards traffic to a classic queue that another broker in the cluster hosts.
  *
- * What is published here goes on to the queue's broker, and its confirm comes back.  A consumer
- * here is one there: what is handed out and acked passes through.  While that broker is away its
- * queue is not in the tables here (tables.c): a publish is confirmed, and thrown away; a consumer
- * is turned away (rabbit.classic-cluster.1).
+ * Messages published here are forwarded to the queue's broker, and their confirms are relayed back.
+ * A consumer here becomes a consumer there, and its deliveries and acks pass through this broker.
+ * While the queue's broker is down, the queue is missing from this node's tables (tables.c), so
+ * publishes are confirmed and then discarded, and consumers are refused (rabbit.classic-cluster.1).
  */
 #include "sim/net/connector.h"
 #include "sim/net/tcp/tcp.h"
 #include "sim/rabbitmq/broker.h"
 
-/* A publish whose confirm has to come back; free rows have no channel. */
+/* A forwarded publish whose confirm must be relayed back. `channel` is 0 in a free slot. */
 struct passed {
-    uint32_t next; /* of a free row */
+    uint32_t next; /* Links the free slots. */
     uint32_t channel, serial;
     uint32_t unused;
     uint64_t tag, write;
@@ -23,13 +23,15 @@ static struct passed *passed_at(const struct world *world, const struct broker *
     return rows_at(&world->region, &b->passed, sizeof(struct passed), passed);
 }
 
-/* --- the way there ---------------------------------------------------------------------------- */
+/* --- Connections to the queue's broker -------------------------------------------------------- */
 
-/* As the one connection between two nodes it takes messages from its first moment on. */
+/* Opens a connection that accepts messages immediately, because it stands in for the single
+ * existing connection between two nodes. */
 static uint32_t way_open(struct world *world, uint32_t id, const struct message *first)
 {
     uint32_t root = raft_root(world, id);
-    uint32_t socket = root == id ? 0 : connector_connect(world, id, root); /* it may be removed */
+    /* The queue's broker may have been removed. */
+    uint32_t socket = root == id ? 0 : connector_connect(world, id, root);
     if (socket == 0)
         return 0;
     message_tracking_open(world, socket);
@@ -44,7 +46,9 @@ void remote_way_over(struct world *world, uint32_t id, uint32_t socket)
         to != 0 && component_at(world, to)->kind == KIND_RABBITMQ ? broker_of(world, to) : NULL;
     for (uint32_t i = 1; b != NULL && i <= b->channels.count; i++)
         if (channel_at(world, b, i)->socket == socket)
-            return; /* it reads what comes, and says so when it ends */
+            /* The other broker is still reading, and will report the end of the connection
+             * itself. */
+            return;
     message_tracking_over(world, socket, MESSAGE_TRACKING_TO_BROKER);
 }
 
@@ -60,7 +64,7 @@ static void answer(struct world *world, uint32_t id, const struct message *heard
     channels_answer(world, id, &to, (enum amqp_type)heard->type);
 }
 
-/* What has no confirm is refused: nobody knows what became of it. */
+/* Nacks every unconfirmed publish, because its outcome is unknown. */
 static void home_lost(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
@@ -75,9 +79,9 @@ static void home_lost(struct world *world, uint32_t id)
     channels_go_on(world, id);
 }
 
-/* --- publishers ------------------------------------------------------------------------------- */
+/* --- Publishers ------------------------------------------------------------------------------- */
 
-/* No queue is bound: it is confirmed all the same. */
+/* Discards a message that has no bound queue. The message is still confirmed. */
 static void throw_away(struct world *world, uint32_t id, const struct confirm *to,
                        const struct message *what, bool tracked)
 {
@@ -115,7 +119,8 @@ void remote_publish(struct world *world, uint32_t id, uint32_t channel, const st
     tcp_send(world, b->home, id, &on);
     if (tracked)
         message_tracking_put(world, b->home, MESSAGE_TRACKING_TO_BROKER, what->amqp.write);
-    b->starved = !tcp_writable(world, b->home, id); /* then no publisher is read */
+    /* Stop reading from publishers while the send buffer is full. */
+    b->starved = !tcp_writable(world, b->home, id);
 }
 
 static bool home_socket(struct world *world, uint32_t id, enum socket_event what)
@@ -147,7 +152,7 @@ static bool home_socket(struct world *world, uint32_t id, enum socket_event what
     return true;
 }
 
-/* --- consumers -------------------------------------------------------------------------------- */
+/* --- Consumers -------------------------------------------------------------------------------- */
 
 static void turn_away(struct world *world, uint32_t id, uint32_t channel)
 {
@@ -167,7 +172,8 @@ void remote_consume(struct world *world, uint32_t id, uint32_t channel)
     consume.flags = (c->flags & CHANNEL_NO_ACK) != 0 ? AMQP_NO_ACK : 0;
     if (b->listed != 0)
         c->relay = way_open(world, id, &consume);
-    if (c->relay == 0) /* 404: the home node of the queue is down or inaccessible */
+    /* This is RabbitMQ's 404: the home node of the queue is down or inaccessible. */
+    if (c->relay == 0)
         turn_away(world, id, channel);
 }
 
@@ -178,7 +184,7 @@ void remote_acked(struct world *world, uint32_t id, uint32_t channel, const stru
         tcp_send(world, relay, id, ack);
 }
 
-/* What was handed out there goes on to the consumer here, as far as its socket takes it. */
+/* Relays deliveries from the queue's broker to the local consumer until its send buffer is full. */
 void remote_pass(struct world *world, uint32_t id, uint32_t channel)
 {
     const struct channel *c = channel_at(world, broker_of(world, id), channel);

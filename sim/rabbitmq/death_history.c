@@ -8,7 +8,7 @@
 
 struct death {
     uint32_t queue;       /* This is the broker that declared the queue. */
-    uint32_t queue_order; /* This tells it from a later broker with the same index. */
+    uint32_t queue_order; /* This distinguishes it from a later broker with the same index. */
     ref earlier;
     ref next_of_broker;     /* The list begins at `deaths` of the broker that made this entry. */
     uint32_t logged_starts; /* This is the broker's `starts` + 1 when it logged the cycle. */

@@ -1,8 +1,8 @@
 /*
- * Messages whose last copies were on destroyed disks.
+ * Finds the messages whose last copies were on destroyed disks.
  *
- * Brokers drop what a crash takes at once, but notice a new disk only later.  A message is missing
- * if it has no other copy, for example in a replica, a socket or a worker.
+ * A broker immediately drops the messages that a crash loses, but only notices a new disk later. A
+ * message is missing if it has no other copy, for example in a replica, a socket or a worker.
  */
 #include "sim/ledger/loss_scan.h"
 #include "sim/rabbitmq/message_tracking.h"

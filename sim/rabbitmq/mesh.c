@@ -1,4 +1,4 @@
-/* Connections between the nodes of a cluster: who is there, and who is silent.  See mesh.h. */
+/* Maintains the connections between cluster nodes and detects unresponsive nodes. See mesh.h. */
 #include "sim/rabbitmq/mesh.h"
 
 #include "sim/net/connector.h"
@@ -8,7 +8,7 @@
 #define LOOK_NS   SECOND_NS        /* RABBIT_DOWN_PING_INTERVAL */
 #define SETUP_NS  (7 * SECOND_NS)  /* net_setuptime */
 #define SILENT_NS (60 * SECOND_NS) /* net_ticktime */
-#define TICK      15u              /* looks: a quarter of it */
+#define TICK      15u              /* Polls per tick, which is a quarter of net_ticktime. */
 
 static struct mesh *mesh_of(const struct world *world, uint32_t id)
 {
@@ -39,7 +39,7 @@ static void peer_need(struct world *world, uint32_t id, uint32_t node)
         peer->node = node;
 }
 
-/* --- what is said ----------------------------------------------------------------------------- */
+/* --- Sending ---------------------------------------------------------------------------------- */
 
 bool mesh_say(struct world *world, uint32_t id, const struct mesh_peer *peer,
               const struct message *what)
@@ -47,7 +47,7 @@ bool mesh_say(struct world *world, uint32_t id, const struct mesh_peer *peer,
     return peer != NULL && peer->linked != 0 && tcp_send(world, peer->socket, id, what);
 }
 
-/* first: on a new connection. */
+/* `first` marks the first message on a new connection. */
 static void alive_say(struct world *world, uint32_t id, const struct mesh_peer *peer, bool first)
 {
     const struct broker *b = broker_of(world, id);
@@ -66,7 +66,7 @@ void mesh_tell(struct world *world, uint32_t id)
         alive_say(world, id, peer, false);
 }
 
-/* --- what the other node is ------------------------------------------------------------------- */
+/* --- Peer state ------------------------------------------------------------------------------- */
 
 static void peer_is(struct world *world, uint32_t id, struct mesh_peer *peer, bool linked,
                     uint32_t says)
@@ -79,7 +79,8 @@ static void peer_is(struct world *world, uint32_t id, struct mesh_peer *peer, bo
     peer->linked = linked;
     peer->says = says;
     peer->up = up;
-    peer->known |= linked == (says != 0); /* else one of the two ways is still being opened */
+    /* Otherwise, one of the two directions is still being opened. */
+    peer->known |= linked == (says != 0);
     peer->parted |= ran && !broker_runs(says) && broker_runs(b->state);
     if (up != was_up && broker_serves(b))
         (up ? tables_node_here : tables_node_gone)(world, id, node);
@@ -89,8 +90,9 @@ static void peer_is(struct world *world, uint32_t id, struct mesh_peer *peer, bo
     broker_look(world, id);
 }
 
-/* What it said on the connection that broke is not heard any more.  ended: its process did, and its
- * kernel closes the rest; else nobody may do that. */
+/* Handles a broken connection, and discards the peer's unread messages. If `ended` is set, the
+ * peer's process has exited and its kernel closes the remaining connections. Otherwise this node
+ * must close them. */
 static void link_lost(struct world *world, uint32_t id, struct mesh_peer *peer, bool ended)
 {
     const uint32_t node = peer->node;
@@ -108,10 +110,10 @@ void mesh_part(struct world *world, uint32_t id, uint32_t node)
     link_lost(world, id, peer, false);
 }
 
-/* --- connections ------------------------------------------------------------------------------ */
+/* --- Connections ------------------------------------------------------------------------------ */
 
-/* Gives up an attempt that has lasted so long: a process that stands still takes connections, too.
- */
+/* Abandons an attempt that has lasted `timeout_ns` without a greeting, because a frozen process
+ * also accepts connections. */
 static void peer_connect(struct world *world, uint32_t id, struct mesh_peer *peer,
                          uint64_t patience_ns)
 {
@@ -127,7 +129,8 @@ static void peer_connect(struct world *world, uint32_t id, struct mesh_peer *pee
     peer->since_ns = world->now_ns;
 }
 
-/* Who knows of no other node has nothing to look at. */
+/* Connects to all peers and starts polling. A classic queue's node that has no peers does not
+ * poll. */
 static void mesh_connect(struct world *world, uint32_t id)
 {
     const struct payload life = life_of(world, id);
@@ -153,7 +156,7 @@ struct mesh_peer *mesh_meet(struct world *world, uint32_t id, uint32_t node)
     return mesh_peer(world, id, node);
 }
 
-/* Each node looks at moments of its own. */
+/* Each node's ticks start at a random offset. */
 void mesh_start(struct world *world, uint32_t id)
 {
     const struct component *component = component_at(world, id);
@@ -170,7 +173,7 @@ void mesh_forget(struct world *world, uint32_t id)
         *peer = (struct mesh_peer){peer->node, .met = peer->met, .parted = peer->parted};
 }
 
-/* At a tick: who has said nothing since the fourth one before. */
+/* Runs at every tick, and disconnects the peers that have been silent for four ticks. */
 static void silent_part(struct world *world, uint32_t id)
 {
     const struct mesh_peer *peer;
@@ -199,17 +202,18 @@ void mesh_look(struct world *world, uint32_t id)
     world_after(world, LOOK_NS, id, BROKER_EVENT_POLL, &life);
 }
 
-/* --- what is heard ---------------------------------------------------------------------------- */
+/* --- Receiving -------------------------------------------------------------------------------- */
 
-/* Each of two has to have seen the other one go, or their tables are the same; who starts takes
- * those of the other (mnesia_monitor.erl, detect_inconsistency). */
+/* Two nodes are partitioned only if each saw the other go down. A starting node takes the tables
+ * of the other, which also ends the partition (mnesia_monitor.erl, detect_inconsistency). */
 static void alive_heard(struct world *world, uint32_t id, struct mesh_peer *peer,
                         const struct message *alive)
 {
     const uint32_t state = broker_of(world, id)->state, says = (uint32_t)alive->amqp.key;
     const bool starts = state == BROKER_WAITS || says == BROKER_WAITS;
     if (amqp_is_greeting(alive) && peer->linked != 0 && peer->says != 0) {
-        mesh_part(world, id, peer->node); /* it connects anew: the last connection broke */
+        /* The peer is reconnecting, so the previous connection has broken. */
+        mesh_part(world, id, peer->node);
         return;
     }
     if (broker_runs(state) && broker_runs(says) &&

@@ -1,4 +1,7 @@
-/* Copies of messages, counted; the order in which those of one key were done. */
+/*
+ * Counts the copies of each message, and checks the order in which messages with the same key are
+ * processed.
+ */
 #include "sim/rabbitmq/message_tracking.h"
 
 #include "sim/engine/hot.h"
@@ -8,25 +11,27 @@
 #define ORDERS_FIRST 64u
 
 struct tracked {
-    uint64_t since_ns; /* it was taken then; without a copy: the last one went then */
+    /* When the message was accepted or, if it has no copies, when the last one disappeared. */
+    uint64_t since_ns;
     uint16_t copies;
-    uint16_t member; /* that took it first; 0: it is no message, or nobody took it */
+    /* The ledger member that accepted it first, or 0 if the write is not an accepted message. */
+    uint16_t member;
     uint8_t done;
-    uint8_t cause; /* of its last copy's end */
-    uint16_t away; /* copies whose holder does not answer for them */
+    uint8_t cause; /* Why the last copy disappeared. */
+    uint16_t away; /* The number of unavailable copies. */
 };
 
-/* The last write of a key that was done in a group. */
+/* The latest write of a key that a group has processed. */
 struct order {
-    uint64_t key; /* the writer's place above 40 bits of the key; 0: free */
+    uint64_t key; /* The writer's index above the key's 40 bits, or 0 for a free slot. */
     uint32_t write, group;
 };
 
-/* What is in a socket, in its order. */
+/* The messages in a socket, in order. */
 struct wire {
     struct row_list queue;
-    uint32_t over;  /* 1: the reading end is gone */
-    uint32_t cause; /* enum ledger_cause of what is lost then */
+    uint32_t over;  /* 1 if the reading end is gone. */
+    uint32_t cause; /* The enum ledger_cause of messages that are lost with the socket. */
 };
 struct transit {
     uint32_t next;
@@ -34,16 +39,17 @@ struct transit {
 };
 
 struct message_tracking_root {
-    uint64_t first; /* write of the first row */
+    uint64_t first; /* The write number of the first row. */
     struct vector rows;
-    struct vector wires; /* by socket, one for each way */
+    struct vector wires; /* Indexed by socket, with one entry per direction. */
     struct vector transits;
-    uint32_t free; /* transits that are not used */
+    uint32_t free; /* The list of unused transits. */
     uint32_t order_count, order_limit;
     ref orders; /* struct order[order_limit] */
     uint32_t unused;
     struct vector commands;
-    struct vector groups; /* struct vector of uint64_t: a bit for each write that the group did */
+    /* For each group, a vector of uint64_t with one bit per processed write. */
+    struct vector groups;
 };
 
 static struct message_tracking_root *root_of(const struct world *world)
@@ -76,7 +82,7 @@ struct vector *message_tracking_commands_need(struct world *world)
     return root == NULL ? NULL : &root->commands;
 }
 
-/* An earlier write than the first may come late: then the rows move up. */
+/* Shifts the rows to make room for a write that is older than the first one but arrives later. */
 COLD static void rows_begin(struct world *world, struct message_tracking_root *root, uint64_t write)
 {
     struct vector before = root->rows;
@@ -106,7 +112,7 @@ static struct tracked *row_need(struct world *world, uint64_t write)
     return row_of(world, write);
 }
 
-/* --- what became of it ------------------------------------------------------------------------ */
+/* --- Message state ---------------------------------------------------------------------------- */
 
 static struct ledger_fate fate_of(const struct tracked *row)
 {
@@ -152,7 +158,8 @@ void message_tracking_copy(struct world *world, uint64_t write)
     struct tracked *row = row_of(world, write);
     if (row == NULL)
         return;
-    if (row->copies > row->away) { /* it was there already */
+    /* The message is already available, so its state does not change. */
+    if (row->copies > row->away) {
         row->copies++;
         return;
     }
@@ -166,7 +173,7 @@ void message_tracking_drop(struct world *world, uint64_t write, enum ledger_caus
     struct tracked *row = row_of(world, write);
     if (row == NULL || row->copies == 0)
         return;
-    if (row->copies > row->away + 1) { /* it stays there */
+    if (row->copies > row->away + 1) { /* The message stays available. */
         row->copies--;
         return;
     }
@@ -216,7 +223,7 @@ uint64_t message_tracking_waits_since(const struct world *world, uint64_t write)
     return row == NULL || row->done != 0 || row->copies == 0 ? TIME_NEVER : row->since_ns;
 }
 
-/* --- done, and in which order ----------------------------------------------------------------- */
+/* --- Processing and ordering ------------------------------------------------------------------ */
 
 static struct order *order_at(const struct world *world, const struct message_tracking_root *root,
                               uint32_t i)
@@ -224,7 +231,7 @@ static struct order *order_at(const struct world *world, const struct message_tr
     return (struct order *)arena_at(&world->region, root->orders) + i;
 }
 
-/* The key's row, or the free one where it belongs. */
+/* Returns the key's slot, or the free slot where it belongs. */
 static struct order *order_find(const struct world *world, const struct message_tracking_root *root,
                                 uint64_t key, uint32_t group)
 {
@@ -256,7 +263,7 @@ COLD static bool orders_grow(struct world *world, struct message_tracking_root *
     return true;
 }
 
-/* Was a later one of the same key done before? */
+/* Returns true if a later message with the same key has already been processed. */
 static bool is_late(struct world *world, uint64_t write, uint64_t key, uint32_t group)
 {
     struct message_tracking_root *root = root_of(world);
@@ -273,7 +280,7 @@ static bool is_late(struct world *world, uint64_t write, uint64_t key, uint32_t 
     return false;
 }
 
-/* False: the group did it before. */
+/* Marks the write as processed by the group. Returns false if it already was. */
 static bool group_notes(struct world *world, uint32_t group, uint64_t write)
 {
     struct message_tracking_root *root = root_of(world);
@@ -316,7 +323,7 @@ bool message_tracking_done_in(struct world *world, uint32_t group, uint64_t writ
     }
     const struct ledger_fate was = fate_of(row);
     bool late = keyed && is_late(world, write, key, group);
-    if (row->done != 0) { /* by another group */
+    if (row->done != 0) { /* Another group has processed it. */
         if (late)
             ledger_late(world, write);
         return true;
@@ -342,7 +349,7 @@ bool message_tracking_done(struct world *world, uint64_t write, uint64_t key, bo
     return times == 0;
 }
 
-/* --- on the way ------------------------------------------------------------------------------- */
+/* --- Messages in transit ---------------------------------------------------------------------- */
 
 static struct wire *wire_of(const struct world *world, uint32_t socket,
                             enum message_tracking_way way)
@@ -401,7 +408,7 @@ void message_tracking_put(struct world *world, uint32_t socket, enum message_tra
     else if (vector_push(&world->region, &root->transits, sizeof(struct transit)) != NULL)
         row = root->transits.count;
     if (row == 0)
-        return; /* the region is full: the world stops */
+        return; /* The region is full, so the simulation stops. */
     *transit_at(world, row) = (struct transit){.write = (uint32_t)write};
     row_queue_push(transit_links(world), &wire->queue, row);
 }
@@ -440,7 +447,7 @@ void message_tracking_over(struct world *world, uint32_t socket, enum message_tr
         message_tracking_drop(world, wire_pop(world, wire), (enum ledger_cause)wire->cause);
 }
 
-/* --- what the ledger asks --------------------------------------------------------------------- */
+/* --- Ledger queries --------------------------------------------------------------------------- */
 
 static struct ledger_fate keeper_fate(const struct world *world, uint32_t member, uint64_t write)
 {
@@ -459,7 +466,7 @@ static uint64_t keeper_gone_ns(const struct world *world, uint32_t member, uint6
     return row != NULL && row->member == member && row->copies == 0 ? row->since_ns : 0;
 }
 
-/* The write's number serves as its place, since places in a queue do not last. */
+/* The write's number serves as its position, because positions in a queue are not permanent. */
 static uint32_t keeper_place(const struct world *world, uint32_t member, uint64_t write)
 {
     const struct tracked *row = row_of(world, write);
@@ -477,7 +484,8 @@ static bool keeper_takes_writes(const struct world *world, uint32_t id)
     return component_at(world, id)->up != 0;
 }
 
-/* What workers did, by who wrote it, is what the rows say. */
+/* Checks that the ledger's counts of processed messages, summed over all writers, agree with the
+ * rows. */
 static bool keeper_check(const struct world *world, uint32_t member, struct text *why)
 {
     const struct message_tracking_root *root = root_of(world);

@@ -1,43 +1,47 @@
 /*
- * Where each message is: in a queue, in a socket, in a worker's hands; what a queue answers the
- * ledger.
+ * Tracks where each message is (in a queue, in a socket or at a worker), and answers the ledger's
+ * queries about queues.
  *
- * A message may be in several places at once, as when a worker has it and the broker waits for the
- * ack.  Each place counts as a copy.  When the last copy goes and no worker has done the message,
- * it is lost, by what took that copy.  Once done it stays done, whatever comes again.
+ * A message may be in several places at once, for example when a worker has it and the broker is
+ * waiting for the ack. Each place counts as a copy. If the last copy disappears before any worker
+ * has processed the message, the message is lost, and the cause is whatever removed that copy. A
+ * processed message stays processed, even if it is delivered again.
  */
 #ifndef SIM_RABBITMQ_MESSAGE_TRACKING_H
 #define SIM_RABBITMQ_MESSAGE_TRACKING_H
 
 #include "sim/ledger/ledger.h"
 
-/* A broker has it, or will read it from its socket: one more copy.  It counts as taken by the first
- * one that took it. */
+/* Adds a copy that a broker has or will read from its socket. The message is attributed to the
+ * first broker that accepted it. */
 void message_tracking_publish(struct world *world, uint32_t broker, uint64_t write);
-void message_tracking_copy(struct world *world, uint64_t write); /* and one more */
+void message_tracking_copy(struct world *world, uint64_t write); /* Adds another copy. */
 void message_tracking_drop(struct world *world, uint64_t write, enum ledger_cause cause);
 
-/* The leader of a log's partition has appended it; again: though its log had it already. */
+/* Records that the leader of a Kafka partition has appended the message. `again` is true if its
+ * log already had it. */
 void message_tracking_append(struct world *world, uint32_t log, uint64_t write, bool again);
-/* So many copies more or fewer, and so many of them whose holder does not answer for them: logs
- * that only follow, or stand on a broker that is down. */
+/* Adjusts the number of copies by `copies`, and the number of unavailable copies by `away`. A
+ * copy is unavailable if it is in a follower's log or on a broker that is down. */
 void message_tracking_replica(struct world *world, uint64_t write, int copies, int away,
                               enum ledger_cause cause);
 
-/* How many there are, and how many of them are away (tests). */
+/* Returns the number of copies and sets *away to the number of unavailable ones. Used by tests. */
 uint32_t message_tracking_copies(const struct world *world, uint64_t write, uint32_t *away);
 
-/* When a broker took it first; TIME_NEVER: it is done, or gone. */
+/* Returns when a broker first accepted the message, or TIME_NEVER if it has been processed or
+ * lost. */
 uint64_t message_tracking_waits_since(const struct world *world, uint64_t write);
 
-/* A worker has done it; false: it was done before.  Of those with the same key the order counts. */
+/* Records that a worker has processed the message. Returns false if it was processed before. If
+ * `keyed` is set, the order of messages with the same key is checked. */
 bool message_tracking_done(struct world *world, uint64_t write, uint64_t key, bool keyed);
-/* The same in one of the groups that each read all of a log; groups count from 1. */
+/* Does the same for one of the consumer groups that each read a whole topic. Groups are numbered
+ * from 1. */
 bool message_tracking_done_in(struct world *world, uint32_t group, uint64_t write, uint64_t key,
                               bool keyed);
 
-/* --- on the way --------------------------------------------------------------------------------
- */
+/* --- Messages in transit ---------------------------------------------------------------------- */
 
 enum message_tracking_way {
     MESSAGE_TRACKING_TO_BROKER,
@@ -45,26 +49,29 @@ enum message_tracking_way {
     MESSAGE_TRACKING_WAYS
 };
 
-/* The connection is new: both of its ends read. */
+/* Starts tracking a new connection, both of whose ends are reading. */
 void message_tracking_open(struct world *world, uint32_t socket);
-/* What the connection takes along when it breaks is lost by this cause, not by LOST_SOCKET. */
+/* Sets the cause, instead of LOST_SOCKET, for messages that are lost when the connection breaks. */
 void message_tracking_lose_as(struct world *world, uint32_t socket, enum message_tracking_way way,
                               enum ledger_cause cause);
-/* A copy was written to the socket.  Where the other end does not read any more, it is lost. */
+/* Records that a copy was written to the socket. The copy is lost if the other end has stopped
+ * reading. */
 void message_tracking_put(struct world *world, uint32_t socket, enum message_tracking_way way,
                           uint64_t write);
-/* The other end has read it; false: it was not put in here. */
+/* Records that the other end has read the message. Returns false if it was not tracked in this
+ * socket. */
 bool message_tracking_take(struct world *world, uint32_t socket, enum message_tracking_way way,
                            uint64_t write);
-/* The reading end is gone: messages still in the socket are lost. */
+/* Records that the reading end is gone, so the messages still in the socket are lost. */
 void message_tracking_over(struct world *world, uint32_t socket, enum message_tracking_way way);
 
 /* Returns whether the consumer group has processed the write. */
 bool message_tracking_is_done_in(const struct world *world, uint32_t group, uint64_t write);
 
-/* The commands of all quorum queues (sim/rabbitmq/raft.h): shared, as what was said is. */
+/* The commands of all quorum queues (sim/rabbitmq/raft.h), which their nodes share. */
 struct vector *message_tracking_commands(const struct world *world);
-struct vector *message_tracking_commands_need(struct world *world); /* NULL: the region is full */
+/* Returns NULL if the region is full. */
+struct vector *message_tracking_commands_need(struct world *world);
 
 /* Counts one copy of a message on a destroyed disk (`list_destroyed` of struct kind). */
 void count_destroyed_message_copy(struct destroyed_copies *copies, uint64_t write);

@@ -1,10 +1,10 @@
 /*
- * What the nodes of a cluster do about a partition (cluster_partition_handling).
+ * Handles network partitions in a RabbitMQ cluster (cluster_partition_handling).
  *
- * ignore: nothing.  pause_minority: on a node that reaches no more than half of them RabbitMQ
- * stops, and starts when it reaches more again.  autoheal: as soon as all reach each other,
- * RabbitMQ starts anew everywhere but in the part with the most clients (rabbit_node_monitor.erl,
- * rabbit_autoheal.erl).
+ * With ignore, nothing happens. With pause_minority, RabbitMQ stops on any node that can reach at
+ * most half of the nodes, and starts again when it reaches a majority. With autoheal, as soon as
+ * all nodes can reach each other again, RabbitMQ restarts everywhere except in the partition with
+ * the most clients (rabbit_node_monitor.erl, rabbit_autoheal.erl).
  */
 #include <string.h>
 
@@ -15,12 +15,12 @@
 
 enum handling { IGNORE, PAUSE_MINORITY, AUTOHEAL };
 
-/* Steps of a healing (tag); key: nodes. */
+/* The steps of autoheal, sent in a message's tag. The key is a set of nodes. */
 enum heal {
-    HEAL_REQUEST, /* to the first by name: decide */
-    HEAL_WIN,     /* to one that goes on: these are to start anew */
-    HEAL_STOP,    /* to each of those */
-    HEAL_START    /* the same: all have stopped */
+    HEAL_REQUEST, /* Asks the first node by name to choose the winner. */
+    HEAL_WIN,     /* Tells a node of the winning partition which nodes must restart. */
+    HEAL_STOP,    /* Tells each losing node to stop. */
+    HEAL_START    /* Tells each losing node to start, once all of them have stopped. */
 };
 
 static bool handles_by(const struct world *world, uint32_t id, enum handling by)
@@ -28,10 +28,9 @@ static bool handles_by(const struct world *world, uint32_t id, enum handling by)
     return parameter_get(world, id, BROKER_PARTITION_HANDLING) == (uint64_t)by;
 }
 
-/* --- sets of nodes: a bit for each, in the order of adding -------------------------------------
- */
+/* --- Node sets, with one bit per node in the order of creation -------------------------------- */
 
-static uint32_t member_at(const struct world *world, uint32_t id, unsigned place) /* 0: none */
+static uint32_t member_at(const struct world *world, uint32_t id, unsigned place) /* 0 if none */
 {
     for (uint32_t i = 0; (i = component_next(world, i, KIND_RABBITMQ)) != 0;)
         if (mesh_together(world, id, i) && place-- == 0)
@@ -62,7 +61,7 @@ bool partition_has(const struct world *world, uint32_t id, uint64_t nodes)
     return (nodes & bit_of(world, id, id)) != 0;
 }
 
-/* How many there are; how many it reaches, itself among them; on how many RabbitMQ serves. */
+/* The number of nodes, how many are reachable (including this one), and how many are serving. */
 struct view {
     unsigned nodes, reached, up;
 };
@@ -142,7 +141,7 @@ static uint32_t first_by_name(const struct world *world, uint32_t id, uint64_t n
     return first;
 }
 
-/* Clients count first, then nodes. */
+/* Ranks a partition by its number of clients first, and then by its number of nodes. */
 static uint64_t worth_of(const struct world *world, uint32_t id, uint64_t part)
 {
     uint64_t worth = 0;
@@ -156,7 +155,8 @@ static uint64_t worth_of(const struct world *world, uint32_t id, uint64_t part)
     return worth;
 }
 
-/* The first by name decides.  Each node and those that it is parted from are in different parts. */
+/* Chooses the winning partition, on the first node by name. A node and the nodes from which it
+ * is partitioned belong to different partitions. */
 static void heal_decide(struct world *world, uint32_t id)
 {
     const struct view view = view_of(world, id);
@@ -212,7 +212,7 @@ void partition_hear(struct world *world, uint32_t id, const struct message *what
     heal_step(world, id, (enum heal)what->amqp.tag, what->amqp.key);
 }
 
-/* Do those that are to start anew still run? */
+/* Returns true if any node that must restart is still running. */
 static bool losers_run(const struct world *world, uint32_t id)
 {
     bool run = false;
@@ -224,7 +224,7 @@ static bool losers_run(const struct world *world, uint32_t id)
     return run;
 }
 
-/* --- each second ------------------------------------------------------------------------------ */
+/* --- Polling ---------------------------------------------------------------------------------- */
 
 void partition_look(struct world *world, uint32_t id)
 {

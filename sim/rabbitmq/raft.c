@@ -1,9 +1,10 @@
 /*
- * Leaders and followers of a quorum queue.
+ * Leader election and proposals for a quorum queue.
  *
- * When the leader's process ends its connections close, and the others elect a new one within
- * moments; one that stands still is noticed by a look each 5 s (Ra's election time-outs, aten's
- * polling; rabbit.quorum.1: 0.2 to 0.6 s, and 8 to 14 s).
+ * When the leader's process exits, its connections close and the other nodes elect a new leader
+ * almost immediately. A frozen leader is only detected by a check that runs every 5 s (Ra's
+ * election timeouts, aten's polling). rabbit.quorum.1 measured 0.2 to 0.6 s for the first case and
+ * 8 to 14 s for the second.
  */
 #include <string.h>
 
@@ -15,7 +16,7 @@
 #define POLL_BEATS    5u            /* aten's poll_interval */
 #define SILENT_NS     (8 * SECOND_NS)
 
-/* --- does the queue answer? ------------------------------------------------------------------- */
+/* --- Availability ----------------------------------------------------------------------------- */
 
 static uint32_t reached(const struct world *world, uint32_t id)
 {
@@ -26,7 +27,7 @@ static uint32_t reached(const struct world *world, uint32_t id)
     return count;
 }
 
-/* It does while some leader has a majority. */
+/* The queue is available while a leader that has committed an entry can reach a majority. */
 void raft_service(struct world *world, uint32_t id, enum ledger_cause cause)
 {
     bool answers = false;
@@ -38,7 +39,7 @@ void raft_service(struct world *world, uint32_t id, enum ledger_cause cause)
     ledger_service(world, raft_root(world, id), answers, cause);
 }
 
-/* --- proposals -------------------------------------------------------------------------------- */
+/* --- Proposals -------------------------------------------------------------------------------- */
 
 uint32_t raft_propose(struct world *world, uint32_t id, const struct raft_command *what)
 {
@@ -55,7 +56,8 @@ uint32_t raft_propose(struct world *world, uint32_t id, const struct raft_comman
     return command;
 }
 
-/* To the leader, in their order; what is not done is said again to the next one. */
+/* Sends the pending proposals to the leader in order. Those that are not applied are sent again
+ * to the next leader. */
 static void forward(struct world *world, uint32_t id)
 {
     struct raft *r = raft_of(world, id);
@@ -71,8 +73,7 @@ static void forward(struct world *world, uint32_t id)
     }
 }
 
-/* --- what each event leaves to do ----------------------------------------------------------------
- */
+/* --- Work after each event -------------------------------------------------------------------- */
 
 static void advance(struct world *world, uint32_t id)
 {
@@ -93,7 +94,7 @@ void raft_turn(struct world *world, uint32_t id)
     raft_expire_arm(world, id);
 }
 
-/* --- elections -------------------------------------------------------------------------------- */
+/* --- Elections -------------------------------------------------------------------------------- */
 
 static void election_arm(struct world *world, uint32_t id, uint64_t least_ns)
 {
@@ -125,7 +126,7 @@ static void leads(struct world *world, uint32_t id)
     raft_log_add(world, id, command, r->term);
     raft_unref(world, command, LOST_CAUSES);
     for (uint32_t i = 0; (peer = mesh_peer_at(world, id, i)) != NULL; i++) {
-        /* consumers of nodes that are gone */
+        /* Remove the consumers of nodes that are down. */
         const struct raft_command gone = {.op = RAFT_NODE_GONE, .argument = peer->node};
         if (peer->up == 0)
             raft_propose(world, id, &gone);
@@ -202,16 +203,17 @@ static void vote_got(struct world *world, uint32_t id, struct mesh_peer *from,
         leads(world, id);
 }
 
-/* --- what others say ---------------------------------------------------------------------------
- */
+/* --- Messages from other nodes ---------------------------------------------------------------- */
 
-/* What another node proposes.  After a connection that broke it says all again that is not done. */
+/* Handles another node's proposal. After a broken connection, that node resends all of its
+ * pending proposals. */
 static void forwarded(struct world *world, uint32_t id, struct mesh_peer *peer,
                       const struct message *what)
 {
     const struct raft *r = raft_of(world, id);
     uint32_t command = (uint32_t)what->amqp.tag;
-    if (r->role != RAFT_LEADER || what->amqp.key != r->term || /* some before it may be missing */
+    /* Earlier proposals may be missing. */
+    if (r->role != RAFT_LEADER || what->amqp.key != r->term ||
         !raft_command_lives(world, command, (uint32_t)what->amqp.write) ||
         raft_command(world, command)->number <= peer->logged)
         return;
@@ -246,12 +248,12 @@ void raft_hear(struct world *world, uint32_t id, struct mesh_peer *peer, const s
     }
 }
 
-/* --- nodes that come and go ------------------------------------------------------------------- */
+/* --- Nodes going up and down ------------------------------------------------------------------ */
 
 void raft_node_here(struct world *world, uint32_t id, uint32_t node)
 {
     struct raft *r = raft_of(world, id);
-    if (r->role == RAFT_LEADER) { /* its disk may be a new one */
+    if (r->role == RAFT_LEADER) { /* The node may have a new, empty disk. */
         raft_probe(world, id, mesh_peer(world, id, node));
         raft_service(world, id, LOST_CAUSES);
     }
@@ -275,7 +277,7 @@ void raft_node_gone(struct world *world, uint32_t id, uint32_t node)
     queue_turn(world, id);
 }
 
-/* Each fifth second it looks whether the leader lives. */
+/* Checks every fifth second whether the leader is still alive. */
 void raft_beat(struct world *world, uint32_t id)
 {
     struct raft *r = raft_of(world, id);
@@ -290,7 +292,7 @@ void raft_beat(struct world *world, uint32_t id)
     queue_turn(world, id);
 }
 
-/* --- its life --------------------------------------------------------------------------------- */
+/* --- Lifecycle -------------------------------------------------------------------------------- */
 
 void raft_start(struct world *world, uint32_t id)
 {
@@ -304,11 +306,11 @@ void raft_start(struct world *world, uint32_t id)
     r->role = RAFT_FOLLOWER;
     r->leader = 0;
     if (starts > 1)
-        raft_propose(world, id, &back); /* its consumers of before are gone */
+        raft_propose(world, id, &back); /* Its consumers from before the restart are gone. */
     if (raft_majority(world, id) == 1)
         raft_elect(world, id, r->election);
     else
-        election_arm(world, id, SECOND_NS); /* a leader that lives is heard before */
+        election_arm(world, id, SECOND_NS); /* A live leader makes contact before this fires. */
 }
 
 void raft_gone(struct world *world, uint32_t id, enum ledger_cause cause)

@@ -1,11 +1,13 @@
 /*
- * A quorum queue: brokers that keep one queue together (type=quorum, and join= of the others).
+ * Quorum queues, which several brokers replicate (type=quorum on the first, and join= on the
+ * others).
  *
- * Each node has a log of commands, the same for all by Raft (Ongaro 2014; the library Ra in
- * RabbitMQ 3.10).  A command is done when most nodes have it on their disks; all do the same ones
- * in the same order, so each knows which consumer has which message, and hands it out where that
- * one is connected.  A node repeats its command to each new leader until it is done, and the number
- * of a command shows duplicates.  The behaviour was measured: rabbit.quorum.1.
+ * Each node has a log of commands, which Raft keeps identical on all nodes (Ongaro 2014; the Ra
+ * library in RabbitMQ 3.10). A command is committed when a majority has it on disk. All nodes apply
+ * the same commands in the same order, so each one knows which consumer has which message, and
+ * delivers messages to the consumers that are connected to it. A node resends a command to each new
+ * leader until it is applied, and the command's number reveals duplicates. The behavior was
+ * measured in rabbit.quorum.1.
  */
 #ifndef SIM_RABBITMQ_RAFT_H
 #define SIM_RABBITMQ_RAFT_H
@@ -18,166 +20,185 @@ struct message;
 struct broker;
 
 enum raft_op {
-    RAFT_NOTHING, /* of a leader: also, that time has passed */
+    RAFT_NOTHING, /* A leader's no-op, which also signals that time has passed. */
     RAFT_ENQUEUE,
     RAFT_CONSUME,
     RAFT_SETTLE,
     RAFT_CANCEL,
     RAFT_NODE_GONE,
-    RAFT_SETTING, /* argument: enum raft_setting; tag: its value */
+    RAFT_SETTING, /* `argument` is an enum raft_setting, and `tag` is its value. */
     RAFT_RETURN,  /* A nack with requeue. */
-    RAFT_DISCARD  /* A nack without it. */
+    RAFT_DISCARD  /* A nack without requeue. */
 };
 
-/* A command, shared by all nodes; told by its row. */
+/* A command, which all nodes share and identify by its index in the command table. */
 struct raft_command {
     uint64_t key;
-    uint64_t tag;   /* for its publisher's confirm; a consumer's index; how many consumers begin */
-    uint64_t at_ns; /* a leader took it into its log: what the queue goes by */
-    uint32_t born;  /* tells it from earlier ones in the same row */
-    uint32_t index; /* in the log, once it is done */
+    /* The publisher's confirm tag, a consumer's index, or the number of new consumers. */
+    uint64_t tag;
+    uint64_t at_ns; /* When a leader appended it. The queue uses this as the current time. */
+    /* A serial number that distinguishes it from earlier commands in the same slot. */
+    uint32_t born;
+    uint32_t index; /* Its log index, once it has been applied. */
     uint32_t write, body_bytes;
-    /* the node that proposed it, and its count of proposals; 0: a new leader's empty entry */
+    /* The proposing node and its proposal counter, or 0 for a new leader's empty entry. */
     uint32_t node, number;
-    uint32_t channel, serial; /* of that node */
-    uint32_t argument;        /* a place, a prefetch, a node */
-    uint16_t refs;            /* logs, queues and snapshots that have it, and who proposed it */
+    uint32_t channel, serial; /* A channel of the proposing node. */
+    uint32_t argument;        /* A queue position, a prefetch count or a node. */
+    uint16_t refs;            /* References from logs, queues, snapshots and the proposer. */
     uint8_t op, flags;
-    uint8_t settled; /* 1: its message is out of the queue */
-    uint8_t asks;    /* 1: its publisher waits for a confirm */
+    uint8_t settled; /* 1 once its message has left the queue. */
+    uint8_t asks;    /* 1 if its publisher is waiting for a confirm. */
     uint16_t unused;
-    uint32_t ttl_ms; /* 0: for ever */
+    uint32_t ttl_ms; /* 0 if the message never expires. */
 };
 
 struct raft_slot {
     uint32_t command, term;
 };
 
-/* The same on its way to another node.  Meanwhile the command may be over, and its row another's.
- */
+/* A log entry in transit to another node. By the time it arrives, the command may have been
+ * freed and its slot reused. */
 struct raft_sent {
     uint32_t command, term, born;
 };
 
-/* What the queue was when it had done the log up to `index`. */
+/* The state of the queue after the log was applied up to `index`. */
 struct raft_snapshot {
     uint32_t index, term;
-    uint32_t bytes; /* of `state`: struct raft_picture and what follows it */
-    ref state;      /* 0: there is none */
-    uint32_t file;  /* 0: it is not on the disk */
+    /* The size of `state`: a struct raft_state_header and the arrays that follow it. */
+    uint32_t bytes;
+    ref state;     /* 0 if there is no snapshot. */
+    uint32_t file; /* 0 if the snapshot is not on disk. */
 };
 
-/* Entries of the log that are not in the write-ahead log any more. */
+/* A file of log entries that have been moved out of the write-ahead log. */
 struct raft_segment {
     uint32_t first, last;
     uint32_t file;
 };
 
-/* Settings of the queue that its nodes have to change at the same place of the log. */
+/* Queue settings, which all nodes must change at the same log index. */
 enum raft_setting { RAFT_MAX_LENGTH, RAFT_REJECTS, RAFT_TTL_NS, RAFT_SETTINGS };
 
 enum raft_role { RAFT_FOLLOWER, RAFT_CANDIDATE, RAFT_LEADER };
 
 struct raft_consumer {
     uint32_t node, channel, serial;
-    uint32_t prefetch, in_hand; /* 0: no limit */
+    /* A prefetch of 0 means no limit. `in_hand` counts the unacked messages. */
+    uint32_t prefetch, in_hand;
     uint16_t no_ack;
-    uint16_t index;  /* Among the consumers of its connection. */
-    uint32_t unsent; /* where it is connected: the first that is not written */
+    uint16_t index; /* The index among the consumers of its connection. */
+    /* On the consumer's own node, the first entry not yet written to the socket. */
+    uint32_t unsent;
     struct row_list unacked;
 };
 
-/* The last command of a node that was done. */
+/* The last applied command of a node. */
 struct raft_seen {
     uint32_t node, number;
 };
 
 struct raft {
-    uint32_t role, term, voted, leader; /* a component, 0: none is known */
-    struct vector log;                  /* struct raft_slot; the first is behind `cut` */
-    uint32_t cut, cut_term;             /* the last index that a snapshot stands for */
-    uint32_t written, synced, syncing;  /* up to this index */
+    uint32_t role, term, voted, leader; /* `leader` is a component, or 0 if none is known. */
+    struct vector log;                  /* struct raft_slot, starting after index `cut`. */
+    uint32_t cut, cut_term;             /* The last index covered by a snapshot, and its term. */
+    /* The last indexes written and synced. `syncing` is 1 during an fsync. */
+    uint32_t written, synced, syncing;
     uint32_t commit, applied;
 
-    /* raft_log.c: the write-ahead log, a copy of it in memory, and segments */
+    /* raft_log.c: the write-ahead log, its in-memory copy, and the segments */
     uint32_t file, files;
-    uint32_t old_file, old_last; /* full: on its way to segments, up to this index */
-    uint32_t flushed, flushing;  /* up to this index; fsyncs that are awaited */
-    uint32_t flush_failed;       /* 1: the disk was full */
+    /* A full WAL file that is being moved to segments, and its last index. */
+    uint32_t old_file, old_last;
+    uint32_t flushed, flushing; /* The last index in segments, and the number of pending fsyncs. */
+    uint32_t flush_failed;      /* 1 if the disk was full. */
     uint32_t unused;
     uint64_t table_bytes, old_table_bytes;
     struct vector segments;
 
     /* raft_snapshot.c */
-    struct vector cursors; /* struct raft_snapshot, the oldest first: taken, and not needed yet */
+    /* struct raft_snapshot, oldest first: the release cursors that have been taken but not used
+     * yet. */
+    struct vector cursors;
     struct raft_snapshot kept, writing;
-    uint32_t enqueued, interval; /* since the last cursor; until the next */
+    /* The messages enqueued since the last cursor, and the number that triggers the next. */
+    uint32_t enqueued, interval;
     uint32_t snapshots;
-    uint32_t installs; /* 1: it is the leader's, and not on the disk */
+    uint32_t installs; /* 1 while a snapshot from the leader is not yet on disk. */
 
     /* raft_limits.c */
-    uint64_t settings[RAFT_SETTINGS], told[RAFT_SETTINGS]; /* told: by this leader */
-    uint32_t refuses; /* 1: the queue is full, and takes nothing until a fifth is free */
-    uint32_t expires; /* 1: that time has passed is on its way */
+    /* `told` has the values that this leader has proposed. */
+    uint64_t settings[RAFT_SETTINGS], told[RAFT_SETTINGS];
+    /* 1 if the queue is full, and rejects publishes until a fifth of it is free. */
+    uint32_t refuses;
+    uint32_t expires; /* 1 while a command that triggers expiry is in flight. */
 
-    struct row_list live; /* messages of the queue by their index */
-    uint32_t election;    /* its number: an older timer means nothing */
+    struct row_list live; /* The queue's messages in log order. */
+    uint32_t election;    /* The number of the current election timer. Older timers are ignored. */
     uint32_t numbers;
-    uint32_t turn; /* of the consumer that is next */
+    uint32_t turn; /* The round-robin position of the next consumer. */
     uint32_t serves;
     struct vector consumers, seen;
-    struct vector waiting;             /* u32: commands that it proposed and that are not done */
-    uint32_t waiting_first, forwarded; /* the first that waits; told to the leader: so many */
-    uint32_t agreed;                   /* up to this index its log is the leader's */
+    struct vector waiting; /* u32: this node's proposals that are not applied yet. */
+    /* Indexes into `waiting`: the first pending command, and the first not yet sent to the
+     * leader. */
+    uint32_t waiting_first, forwarded;
+    uint32_t agreed; /* The log matches the leader's up to this index. */
     uint32_t beats;
     struct stream draws;
 };
 
-/* --- raft_nodes.c: who belongs together ------------------------------------------------------- */
+/* --- raft_nodes.c: membership ----------------------------------------------------------------- */
 
-bool raft_is(const struct world *world, uint32_t id);       /* a node of a quorum queue */
-uint32_t raft_root(const struct world *world, uint32_t id); /* whose queue it is; itself */
-void raft_declare(struct world *world, uint32_t id);        /* its settings say which type it is */
+/* Returns true for a node of a quorum queue. */
+bool raft_is(const struct world *world, uint32_t id);
+/* Returns the broker that declared the queue, which may be `id` itself. */
+uint32_t raft_root(const struct world *world, uint32_t id);
+void raft_declare(struct world *world, uint32_t id); /* Reads the queue type. */
 bool raft_together(const struct world *world, uint32_t one, uint32_t other);
 uint32_t raft_majority(const struct world *world, uint32_t id);
 bool raft_say(struct world *world, uint32_t id, uint32_t node, const struct message *what);
 void raft_say_all(struct world *world, uint32_t id, const struct message *what);
 
-/* --- raft.c: who leads ------------------------------------------------------------------------ */
+/* --- raft.c: leader election and proposals ---------------------------------------------------- */
 
 void raft_start(struct world *world, uint32_t id);
 void raft_gone(struct world *world, uint32_t id, enum ledger_cause cause);
-void raft_node_gone(struct world *world, uint32_t id, uint32_t node); /* its process ended */
+/* Called when the node has gone down. */
+void raft_node_gone(struct world *world, uint32_t id, uint32_t node);
 void raft_node_here(struct world *world, uint32_t id, uint32_t node);
 void raft_elect(struct world *world, uint32_t id, uint32_t election);
-void raft_beat(struct world *world, uint32_t id); /* each second */
+void raft_beat(struct world *world, uint32_t id); /* Called every second. */
 void raft_hear(struct world *world, uint32_t id, struct mesh_peer *peer,
                const struct message *what);
-/* Another term has begun: who leads in it will be heard. */
+/* Makes the node a follower in `term`. It learns the leader from that leader's messages. */
 void raft_follow(struct world *world, uint32_t id, uint32_t term);
-/* Says to the ledger whether the queue answers. */
+/* Reports to the ledger whether the queue is available. */
 void raft_service(struct world *world, uint32_t id, enum ledger_cause cause);
-/* Proposes it: 0 when the region is full. */
+/* Proposes a command and returns it, or 0 if the region is full. */
 uint32_t raft_propose(struct world *world, uint32_t id, const struct raft_command *what);
-void raft_turn(struct world *world, uint32_t id); /* after each event: sends, syncs, does */
+/* Sends, syncs and applies pending commands after every event. */
+void raft_turn(struct world *world, uint32_t id);
 void raft_removed(struct world *world, uint32_t id);
 
-/* --- raft_copy.c: the log goes from the leader to the others -----------------------------------
- */
+/* --- raft_copy.c: log replication ------------------------------------------------------------- */
 
 struct message raft_note(enum amqp_type type, uint64_t key, uint64_t write, uint64_t body,
                          uint64_t tag);
-void raft_probe(struct world *world, uint32_t id, struct mesh_peer *peer); /* what does it have? */
-void raft_ask_again(struct world *world, uint32_t id); /* who is behind, or seems to be */
+/* Finds out how much of the log the peer has. */
+void raft_probe(struct world *world, uint32_t id, struct mesh_peer *peer);
+/* Resends to peers that are or seem to be behind. */
+void raft_ask_again(struct world *world, uint32_t id);
 void raft_replicate(struct world *world, uint32_t id);
 void raft_commit(struct world *world, uint32_t id);
 void raft_append_got(struct world *world, uint32_t id, uint32_t from, const struct message *what);
 void raft_appended(struct world *world, uint32_t id, uint32_t from, const struct message *answer);
 void raft_snapshot_got(struct world *world, uint32_t id, uint32_t from, const struct message *what);
-void raft_synced(struct world *world, uint32_t id); /* its disk has more: the leader is told */
+/* Tells the leader that more of the log is on disk. */
+void raft_synced(struct world *world, uint32_t id);
 
-/* --- raft_log.c: commands, and the log on the disk ----------------------------------------------
- */
+/* --- raft_log.c: commands and the on-disk log ------------------------------------------------- */
 
 struct raft_command *raft_command(const struct world *world, uint32_t command);
 static inline uint64_t raft_expires_ns(const struct raft_command *c) /* 0: never */
@@ -202,60 +223,62 @@ static inline uint32_t raft_term_at(const struct world *world, const struct raft
 }
 void raft_log_add(struct world *world, uint32_t id, uint32_t command, uint32_t term);
 void raft_log_cut(struct world *world, uint32_t id, uint32_t last, enum ledger_cause cause);
-/* A snapshot stands for all up to `index`. */
+/* Discards the log up to `index`, which a snapshot now covers. */
 void raft_log_release(struct world *world, uint32_t id, uint32_t index, uint32_t term);
-void raft_log_open(struct world *world, uint32_t id); /* what its files hold */
-void raft_log_sync(struct world *world, uint32_t id); /* what no fsync has taken */
+void raft_log_open(struct world *world, uint32_t id); /* Opens the log files at startup. */
+void raft_log_sync(struct world *world, uint32_t id); /* Writes and syncs the new entries. */
 void raft_log_synced(struct world *world, uint32_t id, const struct payload *payload);
-void raft_log_tidy(struct world *world, uint32_t id);    /* a full file goes to segments */
-void raft_log_flushed(struct world *world, uint32_t id); /* one of them is on the disk */
+void raft_log_tidy(struct world *world, uint32_t id); /* Moves a full WAL file to segments. */
+/* Called when a segment has been synced. */
+void raft_log_flushed(struct world *world, uint32_t id);
 
-/* --- raft_snapshot.c: what the log need not hold any more ---------------------------------------
- */
+/* --- raft_snapshot.c: log compaction ---------------------------------------------------------- */
 
-void raft_cursor(struct world *world, uint32_t id); /* a command was done */
+void raft_cursor(struct world *world, uint32_t id); /* Called after each applied command. */
 void raft_snapshot_synced(struct world *world, uint32_t id, const struct payload *payload);
-/* Another node's; it stands for all that this one had. */
+/* Installs another node's snapshot, which replaces all of this node's state. */
 void raft_snapshot_install(struct world *world, uint32_t id, const struct raft_snapshot *other);
-void raft_snapshot_stop(struct world *world, uint32_t id); /* the process is gone */
-/* All of them; files: their disk is still there. */
+void raft_snapshot_stop(struct world *world, uint32_t id); /* Called when the process has exited. */
+/* Discards all snapshots. If `files` is set, the disk still exists and their files are deleted. */
 void raft_snapshot_forget(struct world *world, uint32_t id, bool files);
 uint32_t raft_snapshot_wire_bytes(const struct raft_snapshot *snapshot);
 
-/* --- raft_limits.c: how long, and how many ------------------------------------------------------
- */
+/* --- raft_limits.c: TTL and length limits ----------------------------------------------------- */
 
-void raft_settings_look(struct world *world, uint32_t id); /* the leader says what has changed */
+/* Makes the leader propose any changed settings. */
+void raft_settings_look(struct world *world, uint32_t id);
 void raft_set(struct world *world, uint32_t id, const struct raft_command *c);
 void raft_expire(struct world *world, uint32_t id, uint64_t now_ns);
 /* Dead-letters or drops a message that is neither ready nor with a consumer. */
 void raft_discard(struct world *world, uint32_t id, uint32_t entry, enum ledger_cause cause);
 void raft_limit(struct world *world, uint32_t id);
 void raft_expire_arm(struct world *world, uint32_t id);
-void raft_time_passed(struct world *world, uint32_t id); /* the first message is too old */
-/* A full queue refuses it; false: it may come in. */
+/* Called when the first message has expired. */
+void raft_time_passed(struct world *world, uint32_t id);
+/* Rejects a publish if the queue is full. Returns false if the message is accepted. */
 bool raft_refuses(struct world *world, uint32_t id, uint32_t channel, const struct message *what,
                   bool tracked);
 
-/* --- raft_queue.c: what the commands do --------------------------------------------------------
- */
+/* --- raft_queue.c: the state machine ---------------------------------------------------------- */
 
 static inline struct raft_consumer *raft_consumer_at(const struct world *world,
                                                      const struct raft *r, uint32_t consumer)
 {
     return (struct raft_consumer *)vector_at(&world->region, &r->consumers, consumer - 1);
 }
-/* A message leaves this node's queue.  The first node that does so says what became of it. */
+/* Removes a message from this node's queue. The first node to do so records the outcome. */
 void raft_finish(struct world *world, uint32_t id, uint32_t entry, enum ledger_cause cause);
 void raft_entry_put(struct world *world, uint32_t id, uint32_t entry, uint32_t consumer);
-uint64_t raft_oldest_ns(const struct world *world, uint32_t id, uint32_t channel); /* 0: none */
+/* Returns the time of the channel's oldest unacked delivery, or 0. */
+uint64_t raft_oldest_ns(const struct world *world, uint32_t id, uint32_t channel);
 
 void raft_publish(struct world *world, uint32_t id, uint32_t channel, const struct message *what,
                   bool tracked);
 void raft_consume(struct world *world, uint32_t id, uint32_t channel);
 void raft_acked(struct world *world, uint32_t id, uint32_t channel, const struct message *ack);
 void raft_cancel(struct world *world, uint32_t id, uint32_t channel);
-void raft_write_out(struct world *world, uint32_t id, uint32_t channel); /* the kernel has room */
+/* Called when the send buffer has room. */
+void raft_write_out(struct world *world, uint32_t id, uint32_t channel);
 void raft_apply(struct world *world, uint32_t id, uint32_t command);
 void raft_forget_queue(struct world *world, uint32_t id, enum ledger_cause cause);
 

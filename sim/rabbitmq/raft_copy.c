@@ -1,9 +1,10 @@
 /*
- * The log of a quorum queue goes from its leader to the others, and is done when most have it.
+ * Replicates a quorum queue's log from the leader to the followers, and commits the entries that a
+ * majority has.
  *
- * Where the logs of two nodes part is found by one question at a time; then all that is new follows
- * without waiting for answers.  A node that needs what the leader's log does not hold any more gets
- * its snapshot.
+ * The leader finds the point where a follower's log diverges by sending one probe at a time. It
+ * then pipelines all new entries without waiting for replies. A follower that needs entries that
+ * the leader no longer has receives the leader's snapshot.
  */
 #include "sim/net/payload.h"
 #include "sim/net/tcp/tcp.h"
@@ -22,7 +23,7 @@ struct message raft_note(enum amqp_type type, uint64_t key, uint64_t write, uint
     return message;
 }
 
-/* --- the leader ------------------------------------------------------------------------------- */
+/* --- The leader ------------------------------------------------------------------------------- */
 
 static bool snapshot_say(struct world *world, uint32_t id, struct mesh_peer *peer)
 {
@@ -42,13 +43,13 @@ static bool snapshot_say(struct world *world, uint32_t id, struct mesh_peer *pee
     return true;
 }
 
-/* What follows of the log; an empty one tells how far it is done.  While the leader does not know
- * where the logs part it asks with one message at a time. */
+/* Sends the peer's next entries. An empty message only carries the commit index. While the
+ * leader does not know where the logs diverge, it sends one message at a time. */
 static bool append_say(struct world *world, uint32_t id, struct mesh_peer *peer)
 {
     struct raft *r = raft_of(world, id);
     if (peer->up == 0)
-        return false; /* what it has is not known yet */
+        return false; /* The peer's state is not known yet. */
     if (peer->next <= r->cut)
         return snapshot_say(world, id, peer);
     uint32_t before = peer->next - 1, count = raft_last(r) - before;
@@ -78,8 +79,8 @@ void raft_probe(struct world *world, uint32_t id, struct mesh_peer *peer)
     append_say(world, id, peer);
 }
 
-/* An answer is lost with its connection.  While the last question is still on its way there is no
- * use in another. */
+/* A reply can be lost with its connection, so the leader sends again. There is no point in doing
+ * so while the previous message is still in flight. */
 void raft_ask_again(struct world *world, uint32_t id)
 {
     const struct raft *r = raft_of(world, id);
@@ -119,7 +120,8 @@ void raft_commit(struct world *world, uint32_t id)
     struct raft *r = raft_of(world, id);
     struct mesh_peer *peer = NULL;
     uint32_t best = r->commit;
-    for (uint32_t i = 0; i == 0 || peer != NULL; i++) { /* the last one is its own */
+    /* The last iteration checks the leader's own index. */
+    for (uint32_t i = 0; i == 0 || peer != NULL; i++) {
         peer = mesh_peer_at(world, id, i);
         uint32_t index = peer == NULL ? r->synced : peer->match;
         if (index > best && index <= raft_last(r) && raft_term_at(world, r, index) == r->term &&
@@ -154,13 +156,13 @@ void raft_appended(struct world *world, uint32_t id, uint32_t from, const struct
         return;
     }
     if (answer->amqp.tag != peer->next - 1 && peer->probes != 0)
-        return; /* to an earlier question */
+        return; /* This is the reply to an earlier probe. */
     peer->probes = 1;
     peer->next = index + 1;
     append_say(world, id, peer);
 }
 
-/* --- followers -------------------------------------------------------------------------------- */
+/* --- Followers -------------------------------------------------------------------------------- */
 
 static void answer(struct world *world, uint32_t id, bool good, uint32_t index, uint32_t before)
 {
@@ -169,7 +171,7 @@ static void answer(struct world *world, uint32_t id, bool good, uint32_t index, 
     raft_say(world, id, r->leader, &answer);
 }
 
-/* Who leads in this term has spoken; false: it is over. */
+/* Accepts the sender as the leader of `term`. Returns false if that term is already over. */
 static bool leader_heard(struct world *world, uint32_t id, uint32_t from, uint32_t term)
 {
     struct raft *r = raft_of(world, id);
@@ -179,14 +181,15 @@ static bool leader_heard(struct world *world, uint32_t id, uint32_t from, uint32
         raft_follow(world, id, term);
     if (r->leader != from) {
         r->leader = from;
-        r->election++; /* its timer means nothing any more */
+        r->election++; /* Invalidate the election timer. */
         r->forwarded = r->waiting_first;
         r->agreed = 0;
     }
     return true;
 }
 
-/* How many of them it has now; a command that is over came too late. */
+/* Appends the received entries and returns how many of them the log now has. It stops at a
+ * command that has already been freed, because that entry came too late. */
 static uint32_t take_in(struct world *world, uint32_t id, const struct message *what)
 {
     struct raft *r = raft_of(world, id);
@@ -215,7 +218,8 @@ void raft_append_got(struct world *world, uint32_t id, uint32_t from, const stru
         return;
     if (before > raft_last(r) ||
         (before >= r->cut && raft_term_at(world, r, before) != (uint32_t)what->amqp.key)) {
-        answer(world, id, false, r->commit, before); /* what is done is the same for all */
+        /* Committed entries are the same on all nodes. */
+        answer(world, id, false, r->commit, before);
         return;
     }
     uint32_t last = before + take_in(world, id, what);
@@ -244,6 +248,6 @@ void raft_snapshot_got(struct world *world, uint32_t id, uint32_t from, const st
         return;
     if (other.index > r->commit && r->installs == 0)
         raft_snapshot_install(world, id, &other);
-    else if (r->installs == 0) /* it has that already */
+    else if (r->installs == 0) /* This node already has those entries. */
         answer(world, id, false, r->commit, other.index);
 }

@@ -1,18 +1,18 @@
 /*
- * What limits a quorum queue: how many messages may wait, and how long.
+ * Enforces the length limit and the message TTL of a quorum queue.
  *
- * All nodes change a setting at the same place of the log, and go by the time at which the leader
- * took a command.  With reject-publish the queue takes what was on its way when it was full, and
- * then nothing until a fifth of it is free.  A dead letter is sent on by the leader
+ * All nodes change a setting at the same log index, and use the time at which the leader appended a
+ * command. With reject-publish, a full queue still accepts the messages that were already in
+ * flight, and then rejects publishes until a fifth of it is free. The leader sends the dead letters
  * (rabbit_fifo.erl: evaluate_limit, expire_msgs).
  */
 #include "sim/rabbitmq/broker.h"
 
 #define FREE_AGAIN(most) ((most)*8 / 10) /* LOW_LIMIT */
 
-/* --- settings --------------------------------------------------------------------------------- */
+/* --- Settings --------------------------------------------------------------------------------- */
 
-/* The leader reads them where the queue was declared. */
+/* The leader reads the settings from the broker that declared the queue. */
 void raft_settings_look(struct world *world, uint32_t id)
 {
     struct raft *r = &broker_of(world, id)->raft;
@@ -35,7 +35,7 @@ void raft_set(struct world *world, uint32_t id, const struct raft_command *c)
     broker_of(world, id)->raft.settings[c->argument] = c->tag;
 }
 
-/* --- what leaves without a consumer ----------------------------------------------------------- */
+/* --- Dropping and dead-lettering -------------------------------------------------------------- */
 
 static void letter_send(struct world *world, uint32_t id, const struct entry *dead,
                         enum ledger_cause cause)
@@ -101,9 +101,10 @@ void raft_limit(struct world *world, uint32_t id)
         drop_first(world, id, LOST_LENGTH);
 }
 
-/* --- time ------------------------------------------------------------------------------------- */
+/* --- Expiry ----------------------------------------------------------------------------------- */
 
-/* The leader says when the first message is too old: that goes through the log, too. */
+/* The leader decides when the first message has expired, and that decision also goes through the
+ * log. */
 void raft_expire_arm(struct world *world, uint32_t id)
 {
     static const struct payload nothing;
@@ -128,7 +129,7 @@ void raft_time_passed(struct world *world, uint32_t id)
     raft_propose(world, id, &time);
 }
 
-/* --- a full queue ----------------------------------------------------------------------------- */
+/* --- Overflow --------------------------------------------------------------------------------- */
 
 bool raft_refuses(struct world *world, uint32_t id, uint32_t channel, const struct message *what,
                   bool tracked)

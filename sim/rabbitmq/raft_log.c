@@ -1,20 +1,21 @@
 /*
- * The log of a node of a quorum queue: commands that are shared, and what its disk has of them.
+ * The log of a quorum queue node: the shared commands and their storage on disk.
  *
- * What is added goes to a write-ahead log, and stays in memory as well until that file is full.
- * Then a new one begins, and what no snapshot stands for is copied to segments, which are removed
- * one by one as snapshots come (ra_log_wal.erl, ra_log_segment_writer.erl).
+ * New entries go to a write-ahead log, and also stay in memory until that file is full. A new file
+ * is then started, and the entries that no snapshot covers are copied to segments, which later
+ * snapshots delete one by one (ra_log_wal.erl, ra_log_segment_writer.erl).
  */
 #include "sim/machine/machine.h"
 #include "sim/rabbitmq/broker.h"
 
-#define RECORD_BYTES    60u        /* beside the body of a message */
+#define RECORD_BYTES    60u        /* The overhead besides a message's body. */
 #define WAL_MOST        256000000u /* WAL_DEFAULT_MAX_SIZE_BYTES */
 #define SEGMENT_ENTRIES 4096u      /* segment_max_entries */
 
-/* --- commands --------------------------------------------------------------------------------- */
+/* --- Commands --------------------------------------------------------------------------------- */
 
-/* Row 0 is no command: it heads the list of free rows by `write`, and counts what was born. */
+/* Slot 0 is not a command. Its `write` is the head of the free list, and its `born` counts the
+ * commands created. */
 struct raft_command *raft_command(const struct world *world, uint32_t command)
 {
     return vector_at(&world->region, message_tracking_commands(world), command);
@@ -44,7 +45,8 @@ bool raft_command_lives(const struct world *world, uint32_t command, uint32_t bo
            raft_command(world, command)->refs != 0 && raft_command(world, command)->born == born;
 }
 
-/* No node has it any more, and nobody will propose it again: its message is gone. */
+/* Drops a reference. After the last one, no node has the command or will propose it again, so an
+ * unsettled message is lost. */
 void raft_unref(struct world *world, uint32_t command, enum ledger_cause cause)
 {
     struct raft_command *c = raft_command(world, command);
@@ -56,7 +58,7 @@ void raft_unref(struct world *world, uint32_t command, enum ledger_cause cause)
     raft_command(world, 0)->write = command;
 }
 
-/* --- the log ---------------------------------------------------------------------------------- */
+/* --- The log ---------------------------------------------------------------------------------- */
 
 void raft_log_add(struct world *world, uint32_t id, uint32_t command, uint32_t term)
 {
@@ -83,7 +85,8 @@ void raft_log_cut(struct world *world, uint32_t id, uint32_t last, enum ledger_c
     }
     r->written = r->written < last ? r->written : last;
     r->synced = r->synced < last ? r->synced : last;
-    r->commit = r->commit < last ? r->commit : last; /* power took what was done elsewhere */
+    /* A power cut may have lost entries that other nodes have committed. */
+    r->commit = r->commit < last ? r->commit : last;
     r->flushed = r->flushed < last ? r->flushed : last;
     r->old_last = r->old_last < last ? r->old_last : last;
 }
@@ -108,8 +111,8 @@ void raft_log_release(struct world *world, uint32_t id, uint32_t index, uint32_t
 {
     struct raft *r = &broker_of(world, id)->raft;
     uint32_t count = index - r->cut, left = count < r->log.count ? r->log.count - count : 0;
-    struct raft_slot *slots =
-        r->log.count == 0 ? NULL : vector_at(&world->region, &r->log, 0); /* freed ones are zero */
+    /* Freed slots are zeroed. */
+    struct raft_slot *slots = r->log.count == 0 ? NULL : vector_at(&world->region, &r->log, 0);
     count = r->log.count - left;
     for (uint32_t i = 0; i < count; i++)
         raft_unref(world, slots[i].command, LOST_BEHIND);
@@ -123,7 +126,7 @@ void raft_log_release(struct world *world, uint32_t id, uint32_t index, uint32_t
     segments_release(world, r);
 }
 
-/* --- its files -------------------------------------------------------------------------------- */
+/* --- Files ------------------------------------------------------------------------------------ */
 
 static uint64_t bytes_of(const struct world *world, const struct raft *r, uint32_t first,
                          uint32_t last)
@@ -142,7 +145,8 @@ static uint32_t file_new(struct world *world, uint32_t id, const char *end, uint
     return file_create(world, id, words);
 }
 
-/* All of it is in segments on the disk: it goes, and the memory that held the same. */
+/* Deletes the old WAL file and frees its in-memory copy, once all of its entries are in segments
+ * on disk. */
 static void old_file_leaves(struct world *world, struct raft *r)
 {
     file_remove(world, r->old_file);
@@ -151,7 +155,7 @@ static void old_file_leaves(struct world *world, struct raft *r)
     r->old_table_bytes = 0;
 }
 
-/* The file is full. */
+/* Starts a new WAL file because the current one is full. */
 static void roll_over(struct world *world, uint32_t id)
 {
     struct raft *r = &broker_of(world, id)->raft;
@@ -163,7 +167,7 @@ static void roll_over(struct world *world, uint32_t id)
     raft_log_tidy(world, id);
 }
 
-/* Segments of an attempt that came to nothing: the disk was full, or the process died. */
+/* Deletes the segments of an attempt that failed because the disk was full or the process died. */
 static void segments_drop(struct world *world, struct raft *r)
 {
     while (r->segments.count != 0) {
@@ -228,7 +232,7 @@ void raft_log_sync(struct world *world, uint32_t id)
     if (bytes != 0 && file_append(world, r->file, bytes, &written) != FILE_OK) {
         file_truncate(world, r->file, before);
         component_log(world, id, "ra: no space left on device");
-        return; /* the next look tries again */
+        return; /* The next poll tries again. */
     }
     r->table_bytes += bytes;
     r->written = raft_last(r);
@@ -243,15 +247,16 @@ void raft_log_synced(struct world *world, uint32_t id, const struct payload *pay
     r->syncing = 0;
     if (payload->u64[2] != FILE_OK)
         return;
-    up_to = up_to < r->written ? up_to : r->written; /* it may have been cut meanwhile */
+    /* The log may have been truncated during the fsync. */
+    up_to = up_to < r->written ? up_to : r->written;
     r->synced = r->synced < up_to ? up_to : r->synced;
     if (r->old_file == 0 && file_at(world, r->file)->length >= WAL_MOST)
         roll_over(world, id);
 }
 
-/* --- a start ---------------------------------------------------------------------------------- */
+/* --- Startup ---------------------------------------------------------------------------------- */
 
-/* A new disk: the node has nothing, and gets all from the leader. */
+/* On a new disk, the node starts empty and gets everything from the leader. */
 void raft_log_open(struct world *world, uint32_t id)
 {
     struct raft *r = &broker_of(world, id)->raft;

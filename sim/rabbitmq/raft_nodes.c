@@ -1,4 +1,4 @@
-/* The nodes of a cluster and of a quorum queue: who belongs together. */
+/* Determines which brokers belong to the same cluster and the same quorum queue. */
 #include <string.h>
 
 #include "sim/rabbitmq/broker.h"
@@ -25,7 +25,7 @@ uint32_t raft_root(const struct world *world, uint32_t id)
 {
     const char *join = parameter_text(world, id, BROKER_JOIN);
     uint32_t root = join[0] == 0 ? id : component_find(world, join);
-    return root != 0 ? root : id; /* it was removed */
+    return root != 0 ? root : id; /* The declaring broker may have been removed. */
 }
 
 bool mesh_together(const struct world *world, uint32_t one, uint32_t other)
@@ -60,8 +60,7 @@ void raft_say_all(struct world *world, uint32_t id, const struct message *what)
         raft_say(world, id, peer->node, what);
 }
 
-/* --- names in to= and from= --------------------------------------------------------------------
- */
+/* --- Names in to= and from= ------------------------------------------------------------------- */
 
 bool broker_check_names(const struct world *world, const char *names, unsigned parameter,
                         struct error *error)

@@ -1,15 +1,15 @@
 /*
- * What the commands of a quorum queue do: all nodes do the same, in the same order.
+ * The state machine of a quorum queue. All nodes apply the same commands in the same order.
  *
- * A message is handed to a consumer by the node where that one is connected; a publisher has its
- * confirm from the node that proposed its message.
+ * A message is delivered by the node to which its consumer is connected, and a publish is confirmed
+ * by the node that proposed it.
  */
 #include <string.h>
 
 #include "sim/net/tcp/tcp.h"
 #include "sim/rabbitmq/broker.h"
 
-/* Returns a connection's first consumer in a row beyond `after`, or 0. */
+/* Returns the connection's first consumer with an index above `after`, or 0. */
 static uint32_t consumer_find(const struct world *world, const struct raft *r, uint32_t node,
                               uint32_t channel, uint32_t serial, uint32_t after)
 {
@@ -21,7 +21,7 @@ static uint32_t consumer_find(const struct world *world, const struct raft *r, u
     return 0;
 }
 
-/* --- proposals of its channels ---------------------------------------------------------------- */
+/* --- Proposals from this node's channels ------------------------------------------------------ */
 
 void raft_publish(struct world *world, uint32_t id, uint32_t channel, const struct message *what,
                   bool tracked)
@@ -90,14 +90,15 @@ void raft_cancel(struct world *world, uint32_t id, uint32_t channel)
         propose_for(world, id, channel, RAFT_CANCEL, 0, 0);
 }
 
-/* --- messages --------------------------------------------------------------------------------- */
+/* --- Messages --------------------------------------------------------------------------------- */
 
 static struct row_links live_links(const struct world *world, const struct broker *b)
 {
     return ROW_LINKS(struct entry, older, arena_at(&world->region, b->entries.at));
 }
 
-/* As far as the queue goes it is no more; a consumer's socket may still have to take it. */
+/* Removes the message from the queue's live list, although it may still have to be written to a
+ * consumer's socket. */
 static void leaves_queue(struct world *world, struct broker *b, uint32_t entry)
 {
     row_list_take_out(live_links(world, b), &b->raft.live, entry);
@@ -122,7 +123,7 @@ void raft_finish(struct world *world, uint32_t id, uint32_t entry, enum ledger_c
     queue_free(world, b, entry);
 }
 
-/* A message of the queue: it waits, or a consumer has it. */
+/* Adds a message to the queue, as ready if `consumer` is 0 and as unacked otherwise. */
 void raft_entry_put(struct world *world, uint32_t id, uint32_t entry, uint32_t consumer)
 {
     struct broker *b = broker_of(world, id);
@@ -148,13 +149,14 @@ static void write_out(struct world *world, uint32_t id, uint32_t consumer)
     const struct channel *c =
         to->channel > b->channels.count ? NULL : channel_at(world, b, to->channel);
     if (c == NULL || c->socket == 0 || c->serial != to->serial || !broker_serves(b))
-        return; /* it left, and its messages will come back */
+        return; /* The consumer has disconnected, and its messages will be requeued. */
     while (to->unsent != 0 && tcp_writable(world, c->socket, id)) {
         uint32_t entry = to->unsent;
         struct entry *e = entry_at(world, b, entry);
         e->consumer = to->index;
         if (e->stored == 0 && !channels_deliver(world, id, c->socket, entry))
-            return; /* the body of one that was in a snapshot is gone */
+            /* Retry later. An entry from a snapshot is skipped, because its body is gone. */
+            return;
         to->unsent = e->after;
         if (e->state != ENTRY_WRITING)
             continue;
@@ -231,7 +233,7 @@ static void check_out_backlog(struct world *world, uint32_t id, uint32_t consume
         check_out_first(world, id, consumer);
 }
 
-/* Returns the number of messages that go back to the queue. */
+/* Removes the consumer, and returns the number of messages that are requeued. */
 static uint32_t consumer_leaves(struct world *world, uint32_t id, uint32_t consumer)
 {
     struct broker *b = broker_of(world, id);
@@ -257,7 +259,7 @@ static uint32_t consumer_leaves(struct world *world, uint32_t id, uint32_t consu
     return count;
 }
 
-/* --- commands --------------------------------------------------------------------------------- */
+/* --- Commands --------------------------------------------------------------------------------- */
 
 static void enqueue(struct world *world, uint32_t id, uint32_t command)
 {
@@ -315,7 +317,7 @@ static void settle(struct world *world, uint32_t id, const struct raft_command *
     while (entry != 0 && entry_at(world, b, entry)->place != c->argument)
         entry = entry_at(world, b, entry)->after;
     if (entry == 0)
-        return; /* it came back before */
+        return; /* The message has already been requeued. */
     row_list_take_out(entry_links(world, b), &from->unacked, entry);
     from->in_hand--;
     b->unacked_count--;
@@ -333,7 +335,7 @@ static void consume(struct world *world, uint32_t id, const struct raft_command 
     uint32_t consumer = 1;
     queue_note_return(world, id, (uint32_t)c->key, 0);
     if (consumer_find(world, r, c->node, c->channel, c->serial, 0) != 0)
-        return; /* it came back in the meantime */
+        return; /* The consumer has already been registered again. */
     for (uint16_t index = 0; index < c->tag; index++) {
         while (consumer <= r->consumers.count && raft_consumer_at(world, r, consumer)->node != 0)
             consumer++;
@@ -363,7 +365,8 @@ static void connection_cancel(struct world *world, uint32_t id, const struct raf
         queue_note_return(world, id, (uint32_t)c->key, returned);
 }
 
-/* It may only have been out of reach: then its consumers are still there, and come back. */
+/* Removes a node's consumers. If the node was only unreachable, its consumers are still
+ * connected, so it subscribes them again. */
 static void node_leaves(struct world *world, uint32_t id, uint32_t node)
 {
     const struct broker *b = broker_of(world, id);
@@ -377,7 +380,8 @@ static void node_leaves(struct world *world, uint32_t id, uint32_t node)
             raft_consume(world, id, i);
 }
 
-/* True: the command was applied before.  A node may have sent it to two leaders. */
+/* Returns true if the command has been applied before, which happens when a node sent it to two
+ * leaders. */
 static bool seen_before(struct world *world, struct raft *r, const struct raft_command *c)
 {
     struct raft_seen *row = NULL;
@@ -455,14 +459,14 @@ uint64_t raft_oldest_ns(const struct world *world, uint32_t id, uint32_t channel
     return oldest_ns;
 }
 
-/* The node has nothing any more: its disk is a new one, or it gets another's snapshot. */
+/* Clears the queue, because the disk is new or another node's snapshot is being installed. */
 void raft_forget_queue(struct world *world, uint32_t id, enum ledger_cause cause)
 {
     struct broker *b = broker_of(world, id);
     for (uint32_t i = 1; i <= b->entries.count; i++) {
         const struct entry *e = entry_at(world, b, i);
         if (e->state == ENTRY_FREE || e->state == ENTRY_DEAD)
-            continue; /* a dead letter has left the queue */
+            continue; /* A dead letter has already left the queue. */
         raft_unref(world, (uint32_t)e->tag, cause);
         queue_free(world, b, i);
     }

@@ -1,12 +1,13 @@
 /*
- * Snapshots of a quorum queue: what it was at a place of the log that all of its messages have left
- * since.
+ * Snapshots of a quorum queue. A snapshot is the queue's state at a log index whose messages have
+ * all left the queue since.
  *
- * Bodies of messages are in the log only.  So the log can be cut no further than the oldest message
- * that waits or is held: one that nobody acks keeps all that came behind it on the disk
- * (rabbit_fifo.erl, update_smallest_raft_index).  A picture of the queue is taken each 2048
- * messages, or as many as wait; when the last one that it holds is gone it becomes a snapshot.  A
- * node that was away for long gets the snapshot instead of the log.
+ * Message bodies exist only in the log, so the log cannot be truncated beyond the oldest ready or
+ * unacked message. One message that is never acked therefore keeps all later ones on disk
+ * (rabbit_fifo.erl, update_smallest_raft_index). The queue's state is captured as a release cursor
+ * every 2048 messages, or after as many messages as the queue holds if that is more. A cursor can
+ * become a snapshot once its last message is gone. A node that has been down for a long time
+ * receives the snapshot instead of the log.
  */
 #include <string.h>
 
@@ -19,7 +20,7 @@
 #define HEAD_BYTES     200u
 #define MESSAGE_BYTES  32u
 
-/* All nodes have the same at the same index. */
+/* The header of a captured state, which is identical on all nodes at the same index. */
 struct raft_picture {
     uint64_t places;
     uint64_t settings[RAFT_SETTINGS];
@@ -31,13 +32,13 @@ struct raft_picture {
 struct picture_message {
     uint32_t command, born;
     uint32_t place;
-    uint32_t consumer; /* 0: it waits */
+    uint32_t consumer; /* 0 if the message is ready. */
     uint32_t flags;
 };
 
-/* --- pictures --------------------------------------------------------------------------------- */
+/* --- Capturing state -------------------------------------------------------------------------- */
 
-/* What follows the head: consumers, seen, messages. */
+/* The arrays that follow the header. */
 struct parts {
     struct raft_consumer *consumers;
     struct raft_seen *seen;
@@ -64,7 +65,7 @@ static void messages_draw(const struct world *world, uint32_t id, struct picture
     }
 }
 
-/* What the queue is now. */
+/* Captures the queue's current state. */
 static struct raft_snapshot picture_take(struct world *world, uint32_t id)
 {
     const struct broker *b = broker_of(world, id);
@@ -84,7 +85,7 @@ static struct raft_snapshot picture_take(struct world *world, uint32_t id)
                                 head.messages * sizeof(struct picture_message));
     snapshot.state = arena_take(&world->region, snapshot.bytes);
     if (snapshot.state == 0)
-        return (struct raft_snapshot){0}; /* the region is full: the world stops */
+        return (struct raft_snapshot){0}; /* The region is full, so the simulation stops. */
     struct raft_picture *state = arena_at(&world->region, snapshot.state);
     *state = head;
     memcpy(state->settings, r->settings, sizeof state->settings);
@@ -100,7 +101,8 @@ static struct raft_snapshot picture_take(struct world *world, uint32_t id)
     return snapshot;
 }
 
-/* Its file is removed by who knows that its disk is still there. */
+/* Frees a captured state. The caller deletes its file, because only the caller knows whether the
+ * disk still exists. */
 static void picture_give(struct world *world, struct raft_snapshot *snapshot)
 {
     if (snapshot->state != 0) {
@@ -118,7 +120,7 @@ uint32_t raft_snapshot_wire_bytes(const struct raft_snapshot *snapshot)
     return HEAD_BYTES + snapshot->bytes / (uint32_t)sizeof(struct picture_message) * MESSAGE_BYTES;
 }
 
-/* --- on the disk ------------------------------------------------------------------------------ */
+/* --- Writing to disk -------------------------------------------------------------------------- */
 
 static void snapshot_write(struct world *world, uint32_t id, struct raft_snapshot snapshot)
 {
@@ -171,7 +173,8 @@ void raft_snapshot_forget(struct world *world, uint32_t id, bool files)
     r->enqueued = r->interval = r->installs = 0;
 }
 
-/* One that was half written is none.  If it was the leader's, the node has nothing any more. */
+/* Discards a partly written snapshot. If that snapshot came from the leader, the node is left
+ * with no state at all. */
 void raft_snapshot_stop(struct world *world, uint32_t id)
 {
     struct raft *r = raft_of(world, id);
@@ -187,9 +190,9 @@ void raft_snapshot_stop(struct world *world, uint32_t id)
     r->cut = r->cut_term = r->written = r->synced = 0;
 }
 
-/* --- when ------------------------------------------------------------------------------------- */
+/* --- When to take a snapshot ------------------------------------------------------------------ */
 
-/* Is it worth a snapshot?  One at a time. */
+/* Returns true if a snapshot at this index is worthwhile. Only one is written at a time. */
 static bool is_due(const struct world *world, const struct raft *r, uint32_t index)
 {
     const struct raft_segment *oldest =
@@ -198,7 +201,7 @@ static bool is_due(const struct world *world, const struct raft *r, uint32_t ind
            (index - r->cut > SNAPSHOT_EVERY || (oldest != NULL && oldest->last <= index));
 }
 
-/* The newest cursor all of whose messages are gone; those before it are not needed. */
+/* Removes and returns the newest cursor whose messages are all gone, and frees the older ones. */
 static struct raft_snapshot cursor_pass(struct world *world, struct raft *r, uint32_t oldest_live)
 {
     struct raft_snapshot best = {0};
@@ -257,9 +260,10 @@ void raft_cursor(struct world *world, uint32_t id)
         picture_give(world, &snapshot);
 }
 
-/* --- another node's --------------------------------------------------------------------------- */
+/* --- Installing the leader's snapshot --------------------------------------------------------- */
 
-/* A message of a snapshot is over by now, and the log will say so: it only holds a place. */
+/* Loads a snapshot's messages. They are only placeholders, because later log entries will remove
+ * them from the queue. */
 static void messages_load(struct world *world, uint32_t id, struct raft_picture *state)
 {
     struct broker *b = broker_of(world, id);
@@ -272,7 +276,7 @@ static void messages_load(struct world *world, uint32_t id, struct raft_picture 
             one->command = raft_command_new(world, &over);
         uint32_t entry = queue_row(world, b);
         if (entry == 0 || one->command == 0)
-            return; /* the region is full: the world stops */
+            return; /* The region is full, so the simulation stops. */
         struct raft_command *command = raft_command(world, one->command);
         command->refs++;
         *entry_at(world, b, entry) = (struct entry){.write = command->write,

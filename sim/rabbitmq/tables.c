@@ -1,12 +1,13 @@
 /*
- * The tables that the nodes of a cluster share (Mnesia): where they come from at a start, and what
- * becomes of them when two nodes lose each other.
+ * The Mnesia tables that the nodes of a cluster share: how a node loads them at startup, and what
+ * happens to them in a partition.
  *
- * A node notes on its disk who went away while it ran.  One that was not the last to stop waits at
- * its start for a node with newer tables, and serves nobody.  Two that ran on without each other do
- * not share tables any more, also when they reach each other again, until one of them starts anew:
- * what one of them deleted stays deleted there (mnesia_controller.erl, mnesia_monitor.erl;
- * rabbit_table.erl, rabbit_node_monitor.erl of RabbitMQ 3.10).
+ * A node records on its disk which nodes went down while it was running. A node that was not the
+ * last to stop waits at startup for a node with newer tables, and serves no clients meanwhile. Two
+ * nodes that kept running without each other no longer share tables, even after they reconnect,
+ * until one of them restarts. Anything that one of them deleted stays deleted on that node
+ * (mnesia_controller.erl, mnesia_monitor.erl; rabbit_table.erl, rabbit_node_monitor.erl of RabbitMQ
+ * 3.10).
  */
 #include <string.h>
 
@@ -18,7 +19,7 @@
 #define TRIES     10u              /* mnesia_table_loading_retry_limit */
 #define LOG_BYTES 200
 
-/* --- its log ---------------------------------------------------------------------------------- */
+/* --- Logging ---------------------------------------------------------------------------------- */
 
 void tables_log(struct world *world, uint32_t id, const char *before, uint32_t node,
                 const char *after)
@@ -38,9 +39,9 @@ static void members_add(const struct world *world, struct text *text, uint32_t i
     text_add(text, "]");
 }
 
-/* --- where they come from at a start ---------------------------------------------------------- */
+/* --- Loading the tables at startup ------------------------------------------------------------ */
 
-/* Is its disk a new one?  Then it knows nothing of the others. */
+/* Returns true if the node has a new disk, and therefore knows nothing about the other nodes. */
 static bool is_virgin(const struct world *world, uint32_t id)
 {
     bool quorum = raft_is(world, id);
@@ -55,19 +56,20 @@ void tables_open(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
     struct mesh_peer *peer;
-    b->listed = b->starts == 1; /* what is added knows the cluster at once */
+    b->listed = b->starts == 1; /* A newly added node knows the cluster immediately. */
     b->alone = is_virgin(world, id);
     b->forced = b->forced != 0 && b->alone == 0;
     for (uint32_t i = 0; b->alone != 0 && (peer = mesh_peer_at(world, id, i)) != NULL; i++)
         peer->parted = 0;
 }
 
-/* Mnesia starts: first counts what its disk says of the others, then whom it reaches. */
+/* Starts Mnesia, which first uses what the disk records about the other nodes, and then checks
+ * which of them are running. */
 void tables_begin(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
     struct mesh_peer *peer;
-    bool last = true; /* all others went before it */
+    bool last = true; /* True if all other nodes went down before this one. */
     for (uint32_t i = 0; (peer = mesh_peer_at(world, id, i)) != NULL; i++) {
         last = last && (peer->parted != 0 || !mesh_together(world, id, peer->node));
         peer->parted = peer->parted != 0 && !broker_runs(peer->says);
@@ -77,8 +79,8 @@ void tables_begin(struct world *world, uint32_t id)
     mesh_tell(world, id);
 }
 
-/* From a node that serves, or from its own disk.  Where all wait for each other the first by name
- * takes its own. */
+/* Loads the tables from a running node or from this node's own disk. If all nodes are waiting
+ * for each other, the first by name uses its own. */
 bool tables_load(struct world *world, uint32_t id)
 {
     struct broker *b = broker_of(world, id);
@@ -106,8 +108,8 @@ static void try_begin(struct world *world, uint32_t id)
     world_after(world, TRY_NS, id, BROKER_EVENT_TABLES, &life);
 }
 
-/* Who reaches no other node at first tries ten times for a feature flag, where the time-out is
- * caught, and then ten times more. */
+/* A node that cannot reach any other node first retries ten times for a feature flag, where the
+ * timeout is caught, and then ten more times. */
 void tables_wait(struct world *world, uint32_t id)
 {
     const struct mesh_peer *peer;
@@ -154,7 +156,7 @@ bool tables_tried(struct world *world, uint32_t id)
     return false;
 }
 
-/* --- what they say ---------------------------------------------------------------------------- */
+/* --- Table updates ---------------------------------------------------------------------------- */
 
 bool tables_shared(const struct world *world, uint32_t id, uint32_t node)
 {
@@ -169,7 +171,7 @@ bool tables_parted(const struct world *world, uint32_t id, uint32_t node)
     return peer != NULL && peer->up != 0 && peer->parted != 0 && mesh_together(world, id, node);
 }
 
-/* To all that share its tables. */
+/* Sends a message to all nodes that share this node's tables. */
 static void sharers_say(struct world *world, uint32_t id, const struct message *what)
 {
     const struct mesh_peer *peer;
@@ -178,7 +180,7 @@ static void sharers_say(struct world *world, uint32_t id, const struct message *
             mesh_say(world, id, peer, what);
 }
 
-/* The classic queue is declared, or deleted since its node is gone. */
+/* Records that the classic queue has been declared, or deleted because its node is down. */
 static void table_write(struct world *world, uint32_t id, uint32_t listed)
 {
     const struct message row = raft_note(AMQP_NODE_TABLE, listed, 0, 0, 0);
@@ -197,7 +199,7 @@ void tables_serve(struct world *world, uint32_t id)
             tables_node_here(world, id, peer->node);
 }
 
-/* --- two nodes lose each other, and meet again ------------------------------------------------ */
+/* --- Partitions and reconnection -------------------------------------------------------------- */
 
 void tables_node_here(struct world *world, uint32_t id, uint32_t node)
 {
@@ -227,8 +229,8 @@ void tables_node_gone(struct world *world, uint32_t id, uint32_t node)
     sharers_say(world, id, &sees);
 }
 
-/* One between them still sees the lost node, and would go on with the tables of both: this node
- * leaves it, too. */
+/* Handles a partial partition. The node `between` can still reach the lost node and would keep
+ * sharing tables with both sides, so this node pauses or disconnects from it too. */
 static void partial_partition(struct world *world, uint32_t id, uint32_t lost, uint32_t between)
 {
     if (mesh_peer(world, id, lost) == NULL || mesh_peer(world, id, lost)->linked != 0)
@@ -241,8 +243,9 @@ static void partial_partition(struct world *world, uint32_t id, uint32_t lost, u
     mesh_part(world, id, between);
 }
 
-/* The question goes to the lost node and back, by one that shares its tables.  An answer after that
- * one lost it, too, comes too late. */
+/* Relays a partial partition check to the lost node and back, through a node that shares its
+ * tables. The reply is dropped if the relaying node has reconnected to the lost node in the
+ * meantime. */
 static void sees_heard(struct world *world, uint32_t id, uint32_t from, const struct message *what)
 {
     const uint32_t lost = (uint32_t)what->amqp.key, asker = (uint32_t)what->amqp.write;

@@ -1,9 +1,9 @@
-/* INFO commandstats and errorstats: how often each command ran, was refused or failed. */
+/* Collects INFO commandstats and errorstats: how often each command ran, was rejected or failed. */
 #include <string.h>
 
 #include "sim/redis/commands/query.h"
 
-/* The commands of simulated clients, replicas and Sentinels. */
+/* The commands that simulated clients, replicas and Sentinels send. */
 static const struct {
     uint16_t type;
     const char *name;
@@ -25,13 +25,14 @@ static const struct {
                    {RESP_SLAVEOF, "slaveof"}};
 #define HEARD_NAMES (sizeof heard_names / sizeof *heard_names)
 
-/* Plus a place: a row whose `ns` is what the simulated clients' commands took at earlier speeds
- * beyond `heard_ns` each (modulo 2^64). */
+/* This plus a calls_type_index identifies a correction row. Its `ns` is the time that simulated
+ * clients' commands took at earlier CPU speeds beyond `heard_ns` each (modulo 2^64). */
 #define EARLIER_SPEEDS 0x10000u
 
-#define INDEXED 512u /* command numbers in calls->rows_of; higher ones are searched for */
+/* The size of calls->rows_of. Higher command numbers are found by searching. */
+#define INDEXED 512u
 
-#define ERROR_WORDS_MOST 128u /* a script can invent them */
+#define ERROR_WORDS_MOST 128u /* The limit is needed because scripts can invent error codes. */
 
 const char *calls_heard_name(uint32_t type)
 {
@@ -46,7 +47,7 @@ struct error_count {
     uint64_t count;
 };
 
-/* There are as many rows as commands that were used. */
+/* There is one row for each command that has been used. */
 static struct call_count *count_find(const struct world *world, const struct calls *calls,
                                      uint32_t command)
 {
@@ -58,7 +59,7 @@ static struct call_count *count_find(const struct world *world, const struct cal
     return NULL;
 }
 
-/* NULL: the arena is full. */
+/* Returns NULL if the arena is full. */
 static struct call_count *count_of(struct world *world, uint32_t id, uint32_t command)
 {
     struct calls *calls = &store_at(world, id)->tools.calls;
@@ -68,7 +69,7 @@ static struct call_count *count_of(struct world *world, uint32_t id, uint32_t co
     return row;
 }
 
-/* As count_of, without a search after the first call of a command, which adds the last row. */
+/* Like count_of, but only searches on a command's first call, which appends its row. */
 static struct call_count *count_indexed(struct world *world, uint32_t id, uint32_t command)
 {
     struct calls *calls = &store_at(world, id)->tools.calls;
@@ -125,7 +126,7 @@ void calls_answered(struct query *query, uint32_t begun, bool ran, uint64_t ns)
                            : count_indexed(query->world, query->id, command_number(query->row));
     if (row == NULL)
         return;
-    row->calls += ran && query->came == 0; /* a command that blocked counts once */
+    row->calls += ran && query->came == 0; /* A command that has blocked counts only once. */
     row->ns += ns;
     row->rejected += !ran;
     row->failed += ran && failed;
@@ -196,7 +197,8 @@ static void line_add(struct text *text, const char *name, struct call_count coun
                 count.failed);
 }
 
-/* Adds what simulated clients asked under this name, unless `done` says that a line has it. */
+/* Adds the simulated clients' calls of this command to `count`, unless `done` shows that an
+ * earlier line has included them. */
 static struct call_count with_heard(const struct world *world, const struct calls *calls,
                                     const char *name, struct call_count count, bool *done)
 {
@@ -233,7 +235,7 @@ void calls_commands_add(struct world *world, uint32_t id, struct text *text)
                  with_heard(world, calls, heard_names[i].name, (struct call_count){0}, done));
 }
 
-/* By their names, as Redis walks its radix tree. */
+/* Lists the errors by name, the order in which Redis walks its radix tree. */
 void calls_errors_add(struct world *world, uint32_t id, struct text *text)
 {
     const struct vector *errors = &store_at(world, id)->tools.calls.errors;

@@ -1,4 +1,4 @@
-/* Messages that a store put aside.  See client_buffers.h. */
+/* Buffers for a Redis server's pending commands and replies. See client_buffers.h. */
 #include "sim/redis/client_buffers.h"
 
 #include "sim/engine/hot.h"
@@ -38,7 +38,8 @@ void client_buffers_forget(struct world *world, struct client_buffers *letters, 
         if (letter->connection != connection)
             continue;
         letter->connection = 0;
-        if (letter->link != 0) /* its master is another one now, or none */
+        /* The server now has a different master or none, so the command must not run. */
+        if (letter->link != 0)
             letter->message.type = RESP_NONE;
     }
 }

@@ -1,5 +1,6 @@
 /*
- * Messages that a store put aside: what it read and has not run, what it answered and has not sent.
+ * Buffers for a Redis server's commands that are read but not yet executed, and replies that are
+ * not yet sent.
  */
 #ifndef SIM_REDIS_CLIENT_BUFFERS_H
 #define SIM_REDIS_CLIENT_BUFFERS_H
@@ -7,10 +8,10 @@
 #include "sim/net/message.h"
 #include "sim/net/payload.h"
 
-/* A message and its connection (0: closed meanwhile). */
+/* A message and its connection, which is 0 if the connection has been closed since. */
 struct letter {
     uint32_t connection;
-    uint32_t link; /* 1: its master says it */
+    uint32_t link; /* 1 if the message came from the master. */
     struct message message;
 };
 
@@ -26,7 +27,7 @@ static inline struct letter *letter_at(const struct world *world,
     return (struct letter *)arena_at(&world->region, letters->at) + i;
 }
 bool client_buffers_grow(struct world *world, struct client_buffers *letters);
-/* Puts a message aside with its payload; false: the region is full. */
+/* Appends a message and keeps its payload. Returns false if the region is full. */
 static inline bool letter_push(struct world *world, struct client_buffers *letters,
                                uint32_t connection, bool link, const struct message *message)
 {
@@ -40,7 +41,8 @@ static inline bool letter_push(struct world *world, struct client_buffers *lette
         payload_keep(world, message);
     return true;
 }
-/* The message is done with at the end of this event; its row stays. */
+/* Returns message `i`, whose payload is released at the end of the current event. The slot stays
+ * in the buffer. */
 static inline struct letter letter_take(struct world *world, struct client_buffers *letters,
                                         uint32_t i)
 {
@@ -53,7 +55,7 @@ static inline struct letter letter_take(struct world *world, struct client_buffe
     return taken;
 }
 void client_buffers_clear(struct world *world, struct client_buffers *letters);
-/* The connection is closed: its messages stay without it. */
+/* Detaches the buffered messages from a connection that has been closed. */
 void client_buffers_forget(struct world *world, struct client_buffers *letters,
                            uint32_t connection);
 uint64_t client_buffers_payloads(const struct world *world, const struct client_buffers *letters);

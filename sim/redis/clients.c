@@ -1,15 +1,17 @@
 /*
- * Connections that a store accepted: who may come, and the answers that wait for each.
+ * Accepts a Redis server's client connections, and tracks the pending output of each.
  *
- * acceptCommonHandler, addReply, closeClientOnOutputBufferLimitReached of Redis 7.0 (networking.c).
+ * This follows acceptCommonHandler, addReply and closeClientOnOutputBufferLimitReached of Redis 7.0
+ * (networking.c).
  */
 #include "sim/redis/store_state.h"
 
-/* A client has a buffer of its own; answers beyond it take more memory (PROTO_REPLY_CHUNK_BYTES).
- */
+/* Each client has a fixed reply buffer, and only output beyond it uses more memory
+ * (PROTO_REPLY_CHUNK_BYTES). */
 #define OWN_BUFFER_BYTES 16384u
 
-/* Above this bit a connection's number has its place in the list + 1; below are the loop's bits. */
+/* The bits of a connection's cookie from this one upward hold the client's index plus 1. The
+ * lower bits belong to the event loop. */
 #define COOKIE_PLACE_SHIFT 8u
 
 static struct store_client *client_at(const struct world *world, const struct store *store,
@@ -33,8 +35,7 @@ struct store_client *client_find(const struct world *world, uint32_t id, uint32_
     return client_of(world, store_at(world, id), id, connection);
 }
 
-/* --- who may come ------------------------------------------------------------------------------
- */
+/* --- Accepting and removing clients ----------------------------------------------------------- */
 
 static void client_refuse(struct world *world, uint32_t id, uint32_t connection)
 {
@@ -49,7 +50,7 @@ bool store_is_full(const struct world *world, uint32_t id)
     return store_at(world, id)->clients.count >= parameter_get(world, id, STORE_MAXCLIENTS);
 }
 
-/* createClient: tcp-keepalive 300 asks after 300 s of silence, three times, 100 s apart. */
+/* As in createClient, tcp-keepalive 300 sends three probes, 100 s apart, after 300 s of silence. */
 void client_accept(struct world *world, uint32_t id, uint32_t connection)
 {
     struct store *store = store_at(world, id);
@@ -79,7 +80,7 @@ void client_accept(struct world *world, uint32_t id, uint32_t connection)
     tcp_set_cookie(world, connection, id, (uint64_t)store->clients.count << COOKIE_PLACE_SHIFT);
 }
 
-/* The last one takes its place. */
+/* The last client moves into the freed slot. */
 void client_remove(struct world *world, uint32_t id, uint32_t connection)
 {
     struct store *store = store_at(world, id);
@@ -116,8 +117,7 @@ void clients_clear(struct world *world, uint32_t id)
     store->output_bytes = 0;
 }
 
-/* --- what waits for them -----------------------------------------------------------------------
- */
+/* --- Output buffers --------------------------------------------------------------------------- */
 
 static uint64_t beyond_own(uint64_t bytes)
 {
@@ -161,7 +161,7 @@ void client_limit_check(struct world *world, uint32_t id, uint32_t connection)
     tcp_close(world, connection, id);
 }
 
-/* clientsCron: a soft limit runs out without a new answer, too. */
+/* As in clientsCron, a soft limit can also expire without any new reply. */
 void clients_cron(struct world *world, uint32_t id)
 {
     const struct store *store = store_at(world, id);

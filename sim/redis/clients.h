@@ -1,7 +1,4 @@
-/*
- * Connections that a store accepted, the answers that wait for them, and
- * client-output-buffer-limit.
- */
+/* A Redis server's client connections, their pending output, and client-output-buffer-limit. */
 #ifndef SIM_REDIS_CLIENTS_H
 #define SIM_REDIS_CLIENTS_H
 
@@ -9,37 +6,40 @@
 
 struct store_client {
     uint32_t connection;
-    uint32_t number; /* id= of CLIENT LIST: counts the connections of a process */
+    uint32_t number; /* The id= of CLIENT LIST, which numbers the connections of a process. */
     uint32_t since_s, heard_s;
-    uint32_t last; /* enum resp_type: the last command */
-    ref visitor;   /* struct redis_client_state (sim/redis/commands/client_state.h); 0: a simulated
-                      client */
-    uint64_t output; /* bytes that its socket did not take yet */
-    uint64_t soft_s; /* + 1: since when they are over the soft limit */
+    uint32_t last; /* The last command, as an enum resp_type. */
+    /* struct redis_client_state (sim/redis/commands/client_state.h), or 0 for a simulated
+     * client. */
+    ref visitor;
+    uint64_t output; /* The number of bytes not yet written to the socket. */
+    uint64_t soft_s; /* The second at which the output exceeded the soft limit, plus 1. */
 };
-/* NULL: it is closed. */
+/* Returns NULL if the connection is closed. */
 struct store_client *client_find(const struct world *world, uint32_t id, uint32_t connection);
 void client_accept(struct world *world, uint32_t id, uint32_t connection);
 void client_remove(struct world *world, uint32_t id, uint32_t connection);
 void clients_clear(struct world *world, uint32_t id);
 void client_heard(struct world *world, uint32_t id, uint32_t connection, uint32_t type);
-/* So many bytes more (or fewer) wait for it.  True: more than its own buffer holds, so a limit may
- * apply. */
+/* Adjusts the client's pending output by `more` bytes, which may be negative. Returns true if
+ * the output exceeds the client's fixed buffer, so that a limit may apply. */
 bool client_output(struct world *world, uint32_t id, uint32_t connection, int64_t more);
-void client_limit_check(struct world *world, uint32_t id, uint32_t connection); /* may close it */
-/* Logs that the client is closed for `output` bytes that wait. */
+/* May close the connection. */
+void client_limit_check(struct world *world, uint32_t id, uint32_t connection);
+/* Logs that the client is being closed because `output` bytes are pending. */
 void client_limit_log(struct world *world, uint32_t id, uint32_t connection, uint64_t output);
 void clients_cron(struct world *world, uint32_t id);
 bool clients_sums_agree(const struct world *world, uint32_t id);
 
 /* --- output_limit.c -------------------------------------------------------------------------- */
 enum output_class { OUTPUT_NORMAL, OUTPUT_REPLICA, OUTPUT_PUBSUB, OUTPUT_CLASSES };
-struct output_limit { /* 0 is no limit */
+struct output_limit { /* 0 means no limit. */
     uint64_t hard, soft, soft_s;
 };
-/* "CLASS HARD SOFT SECONDS ..."; what is not named has Redis's own limit. */
+/* Parses "CLASS HARD SOFT SECONDS ...". Classes that are not listed get Redis's default limits. */
 bool output_limits_read(const char *words, struct output_limit limits[OUTPUT_CLASSES]);
-/* *soft_s: since when it is over the soft limit, + 1. */
+/* Returns true if `bytes` violates the limit. *soft_s tracks the second at which the soft limit
+ * was exceeded, plus 1. */
 bool output_over(const struct world *world, const struct output_limit *limit, uint64_t bytes,
                  uint64_t *soft_s);
 void repl_limit_check(struct world *world, uint32_t id);

@@ -1,22 +1,20 @@
-/*
- * Settings of a store: what CONFIG reads and writes.
- */
+/* Parses and formats a Redis server's settings for CONFIG GET and CONFIG SET. */
 #ifndef SIM_REDIS_CONFIG_H
 #define SIM_REDIS_CONFIG_H
 
 #include "sim/redis/store_state.h"
 
-/* --- config_value.c: values as CONFIG SET reads them ------------------------------------------ */
-/* 100, 64kb, 1gb; "" is 0, as in Redis (memtoull). */
+/* --- config_value.c: parsing and formatting values -------------------------------------------- */
+/* Parses a size such as 100, 64kb or 1gb. An empty string is 0, as in Redis (memtoull). */
 bool config_memory(const char *words, uint64_t *bytes);
-/* False: `why` has the words of the real one. */
+/* Parses a setting's value. On failure, returns false and writes Redis's error message to `why`. */
 bool config_value(struct world *world, uint32_t id, unsigned place, const char *words,
                   uint64_t *value, struct text *why);
-/* The least and the most that Redis takes for a number. */
+/* Gets the minimum and maximum that Redis accepts for a numeric setting. */
 void config_limits(unsigned place, int64_t *least, uint64_t *most);
-/* Appends a size as redis.conf spells it, in the largest exact unit: 64mb. */
+/* Appends a size in redis.conf format, using the largest exact unit, for example 64mb. */
 void config_memory_add(struct text *text, uint64_t bytes);
-/* What CONFIG GET says. */
+/* Appends the value as CONFIG GET shows it. */
 void config_value_add(struct text *text, struct world *world, uint32_t id, unsigned place);
 
 /* --- output_limit.c --------------------------------------------------------------------------- */

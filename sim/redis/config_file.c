@@ -1,6 +1,6 @@
 /*
- * A store's configuration file: what a start goes by.  CONFIG REWRITE writes it, and `tell MACHINE
- * cat` and `grep` show it.
+ * A Redis server's configuration file, which it reads at startup. CONFIG REWRITE writes the file,
+ * and `tell MACHINE cat` and `grep` show it.
  */
 #include <string.h>
 
@@ -27,7 +27,7 @@ void config_keep(struct world *world, uint32_t id, unsigned place)
         string_give(world, (ref)before);
 }
 
-/* The new file is written beside the old one: a disk that has no room for it keeps the old one. */
+/* The new file is written next to the old one, so the old one survives if the disk has no room. */
 static enum file_error file_fits(struct world *world, uint32_t id)
 {
     uint64_t written;
@@ -92,7 +92,7 @@ static void line_add(const struct world *world, uint32_t id, unsigned place, str
         text_printf(line, " %u", store_port(world, repl_component(world, value)));
 }
 
-/* The store on this machine that reads the file; 0 none. */
+/* Returns the Redis server on this machine that uses the file, or 0. */
 static uint32_t reader_of(const struct world *world, uint32_t machine, const char *path)
 {
     for (uint32_t id = 0; (id = component_next(world, id, KIND_STORE)) != 0;)

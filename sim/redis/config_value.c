@@ -1,13 +1,14 @@
 /*
- * Values as CONFIG SET reads them and CONFIG GET shows them, with Redis's own limits and words
- * (config.c of 7.0.15).  What is simulated may have narrower limits: the nearest value counts then.
+ * Parses values for CONFIG SET and formats them for CONFIG GET, with Redis's own limits and error
+ * messages (config.c of 7.0.15). Where the simulation has narrower limits, a value is clamped to
+ * them.
  */
 #include <string.h>
 
 #include "sim/redis/config.h"
 #include "sim/redis/replication/repl.h"
 
-/* --- numbers ---------------------------------------------------------------------------------- */
+/* --- Numbers ---------------------------------------------------------------------------------- */
 
 bool config_memory(const char *words, uint64_t *bytes)
 {
@@ -29,7 +30,7 @@ bool config_memory(const char *words, uint64_t *bytes)
     return false;
 }
 
-/* A row of store_parameters has what is simulated. */
+/* These are Redis's limits. The limits of the simulation are in store_parameters. */
 void config_limits(unsigned place, int64_t *least, uint64_t *most)
 {
     *least = place == STORE_CLUSTER_NODE_TIMEOUT  ? 0
@@ -79,13 +80,13 @@ static bool number_read(unsigned place, const char *words, uint64_t *value, stru
     if (number < 0 || *value < row->minimum)
         *value = row->minimum;
     if (*value > row->maximum || (number < 0 && place == STORE_SLOWLOG_SLOWER_THAN))
-        *value = row->maximum; /* -1: never */
+        *value = row->maximum; /* A threshold of -1 disables the slow log. */
     return true;
 }
 
-/* --- words ------------------------------------------------------------------------------------ */
+/* --- Strings and choices ---------------------------------------------------------------------- */
 
-/* The policies in the order in which Redis names them. */
+/* The policies in the order in which Redis lists them. */
 #define POLICIES                                                                                   \
     "volatile-lru|volatile-lfu|volatile-random|volatile-ttl|allkeys-lru|allkeys-lfu|"              \
     "allkeys-random|noeviction"
@@ -95,7 +96,7 @@ static const char *choices_of(unsigned place)
     return place == STORE_MAXMEMORY_POLICY ? POLICIES : store_parameters[place].named;
 }
 
-/* The place of a word in "a|b|c"; -1: it is not there. */
+/* Returns the index of a word in "a|b|c", or -1 if it is absent. */
 static int choice_find(const char *named, const char *words)
 {
     size_t length = strlen(words);
@@ -137,7 +138,8 @@ static bool boolean_read(const char *words, uint64_t *value, struct text *why)
     return false;
 }
 
-/* "60 1000 3600 1": pairs with one space between, at least a second and no negative changes. */
+/* Checks rules such as "60 1000 3600 1": pairs separated by single spaces, with at least one
+ * second and a nonnegative number of changes. */
 static bool save_rules_strict(const char *words)
 {
     unsigned count = 0;
@@ -175,7 +177,7 @@ static bool text_read(struct world *world, uint32_t id, unsigned place, const ch
     return *value != 0;
 }
 
-/* ---------------------------------------------------------------------------------------------- */
+/* --- All settings ----------------------------------------------------------------------------- */
 
 bool config_value(struct world *world, uint32_t id, unsigned place, const char *words,
                   uint64_t *value, struct text *why)
@@ -209,7 +211,7 @@ void config_value_add(struct text *text, struct world *world, uint32_t id, unsig
         if (master[0] != '\0')
             text_printf(text, " %u", store_port(world, repl_component(world, master)));
     } else if (row->unit == UNIT_REDIS) {
-        text_add_u64(text, parameter_get(world, id, place)); /* in bytes, as Redis shows it */
+        text_add_u64(text, parameter_get(world, id, place)); /* Redis shows sizes in bytes. */
     } else {
         parameter_add(text, world, row, parameter_get(world, id, place));
     }

@@ -11,7 +11,7 @@
 #define DRAWN_KEYS_MAX   250000u
 #define RANGE_KEYS_MAX   1000000000u
 
-/* --- the dataset --- */
+/* --- Creating the dataset --------------------------------------------------------------------- */
 
 static uint64_t range_memory(uint32_t count, uint32_t value_bytes)
 {
@@ -20,7 +20,8 @@ static uint64_t range_memory(uint32_t count, uint32_t value_bytes)
     return key_range_sizes(count, value_bytes).data_bytes + keyspace_table_bytes(&keys);
 }
 
-/* Returns the most keys that fit into `bytes` together with their hash table, but at least one. */
+/* Returns the maximum number of keys that fit into `bytes` together with their hash table, but
+ * at least one. */
 static uint32_t count_keys(uint64_t bytes, uint32_t value_bytes)
 {
     uint32_t fits = 1, too_many = RANGE_KEYS_MAX + 1;
@@ -74,7 +75,7 @@ static uint32_t command_bytes(const struct key_range *range)
     return (uint32_t)(key_range_sizes(range->count, range->value_bytes).aof_bytes / range->count);
 }
 
-/* Returns the batch's position in the journal, or 0 if the world is full. */
+/* Returns the batch's position in the journal, or 0 if the region is full. */
 static uint32_t append_batch(struct world *world, uint32_t id, uint32_t count)
 {
     const struct keyspace *keys = &store_at(world, id)->keys;
@@ -142,10 +143,11 @@ void dataset_create(struct world *world, uint32_t id)
     key_apply(world, &store->keys, position);
     keys_loaded(world, id);
     write_files(world, id);
-    /* The first cron takes the memory, so the kernel never kills a process while it is added. */
+    /* The first cron run allocates the memory, so the kernel never kills a process while it is
+     * being added. */
 }
 
-/* --- its overwrites --- */
+/* --- Overwrites ------------------------------------------------------------------------------- */
 
 static uint64_t interval_ns(uint64_t rate)
 {
@@ -221,7 +223,7 @@ void overwrites_apply(struct world *world, uint32_t id, uint32_t count)
     store->dirty += count;
     if (keys == 0 || store->cow.bits == 0)
         return;
-    /* All parts of a large range behave alike, so only the writes to its last part are drawn. */
+    /* All parts of a large range behave alike, so only the writes to its last part are sampled. */
     const uint32_t parts = (keys + DRAWN_KEYS_MAX - 1) / DRAWN_KEYS_MAX;
     struct overwrites *overwrites = &store->overwrites;
     for (overwrites->undrawn += count; overwrites->undrawn >= parts; overwrites->undrawn -= parts)

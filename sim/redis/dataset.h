@@ -13,22 +13,26 @@
 
 struct overwrites {
     event_id timer;
-    uint64_t accrued_ns; /* The writes that were due until then are in `waiting`, or done. */
+    uint64_t accrued_ns; /* The writes due before this time are in `waiting` or already done. */
     uint64_t waiting;
-    uint64_t undrawn;        /* They were applied during a fork, but have copied no pages yet. */
-    uint32_t in_turn;        /* The current turn applies so many when its CPU time is spent. */
-    uint32_t unacknowledged; /* They were applied, but the turn still waits for the disk. */
+    uint64_t undrawn; /* They were applied during a fork, but have copied no pages yet. */
+    /* Writes that were applied during a fork but have not copied any pages yet. */
+    uint32_t in_turn;
+    /* Writes that were applied, but whose turn is still waiting for the disk. */
+    uint32_t unacknowledged;
     struct stream keys;
 };
 
-/* What the last restart lost.  Unlike a client's `acked_lost`, later writes do not change it. */
+/* What the last restart lost. Unlike a client's `acked_lost`, this is not changed by later
+ * writes. */
 struct recovery {
     uint64_t keys_before, unacknowledged; /* These two are as of the end of the last process. */
     uint64_t lost_keys, lost_writes;
 };
 
 bool dataset_check(struct world *world, uint32_t id, const uint64_t *values, struct error *error);
-/* Fills an empty store with `dataset=`, and puts that on its disk as if it had been saved. */
+/* Fills an empty server with `dataset=`, and writes the data to its disk as if it had been
+ * saved. */
 void dataset_create(struct world *world, uint32_t id);
 
 /* Call this when the process is ready, and after `overwrites=` has changed. */
@@ -38,9 +42,9 @@ void overwrites_due(struct world *world, uint32_t id);
 /* Moves a batch of waiting writes into the turn that begins, and charges their CPU time. */
 void overwrites_begin_turn(struct world *world, uint32_t id);
 void overwrites_run(struct world *world, uint32_t id);
-/* Applies a batch, which is the store's own or its master's. */
+/* Applies a batch, which comes from the server itself or from its master. */
 void overwrites_apply(struct world *world, uint32_t id, uint32_t count);
-/* Counts the acknowledged overwrites that the store holds after `position`. */
+/* Counts the acknowledged overwrites that the server holds after `position`. */
 uint64_t overwrites_count_above(const struct world *world, uint32_t id, uint64_t position);
 
 #endif

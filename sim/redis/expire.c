@@ -1,18 +1,19 @@
 /*
- * Keys whose time is over: they stay in memory until somebody asks for them, or the search finds
- * them (activeExpireCycle of Redis 7.0, expire.c; only its slow cycle).
+ * Active expiry. An expired key stays in memory until a client accesses it or this cycle finds it
+ * (activeExpireCycle in expire.c of Redis 7.0). Only the slow cycle is modeled.
  */
 #include "sim/redis/store_state.h"
 
 #define SAMPLES       20u             /* ACTIVE_EXPIRE_CYCLE_KEYS_PER_LOOP */
-#define BUCKETS_MOST  (20u * SAMPLES) /* that are looked at for them */
+#define BUCKETS_MOST  (20u * SAMPLES) /* The maximum number of buckets visited per sample. */
 #define STALE_PERCENT 10u             /* ACTIVE_EXPIRE_CYCLE_ACCEPTABLE_STALE */
-#define CYCLE_NS      (25 * MS_NS)    /* a quarter of the time between two cycles */
-#define LOOK_NS       100u            /* at a key */
-#define DELETE_NS     1000u           /* and to delete it */
+#define CYCLE_NS      (25 * MS_NS)    /* A quarter of the interval between cycles. */
+#define LOOK_NS       100u            /* The CPU time to check a key. */
+#define DELETE_NS     1000u           /* The CPU time to delete a key. */
 
-/* Where in the table of keys with a time this bucket's key stands: rows lie in the order in which
- * they came, and a hash table scatters them.  Of all places of `bits` bits each comes once. */
+/* Maps a hash bucket to an index in the table of expiring keys. That table is in insertion
+ * order, whereas a real hash table scatters its keys. The mapping is a permutation of all
+ * `bits`-bit numbers. */
 static uint32_t scattered(uint32_t bucket, unsigned bits)
 {
     static const uint32_t odd[] = {0x9e3779b1u, 0x85ebca6bu, 0xc2b2ae35u, 0x27d4eb2fu};
@@ -34,7 +35,7 @@ static unsigned table_bits(uint32_t rows)
     return bits;
 }
 
-/* The key with a time that stands in this row, NULL when there is none. */
+/* Returns the key with a TTL at this index, or NULL if there is none. */
 static const struct key_extra *timed(const struct world *world, const struct keyspace *keys,
                                      uint32_t place)
 {
@@ -55,7 +56,8 @@ static bool expire_one(struct world *world, uint32_t id, const struct key_extra 
     return true;
 }
 
-/* Twenty keys further; the share of them that were over, in percent; 100 when there was none. */
+/* Samples the next twenty keys. Returns the percentage that had expired, or 100 if no key was
+ * found. */
 static uint32_t expire_some(struct world *world, uint32_t id, uint64_t *spent_ns)
 {
     struct store *store = store_at(world, id);
@@ -74,7 +76,8 @@ static uint32_t expire_some(struct world *world, uint32_t id, uint64_t *spent_ns
     return sampled == 0 ? 100 : expired * 100 / sampled;
 }
 
-/* While more than a tenth is over, there is probably more. */
+/* The cycle continues while more than a tenth of a sample has expired, because there are
+ * probably more such keys. */
 void expire_cycle(struct world *world, uint32_t id)
 {
     struct store *store = store_at(world, id);
@@ -83,7 +86,7 @@ void expire_cycle(struct world *world, uint32_t id)
            cpu_time_ns(world, id, spent_ns) < CYCLE_NS)
         ;
     uint64_t took_ns = cpu_time_ns(world, id, spent_ns);
-    if (took_ns < MS_NS) /* too short to notice */
+    if (took_ns < MS_NS) /* The stall is too short to notice. */
         return;
     store->stall_ns += cpu_cost_ns(world, id, took_ns / MS_NS * MS_NS);
     latency_add(world, id, LATENCY_EXPIRE, took_ns);

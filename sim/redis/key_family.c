@@ -1,8 +1,10 @@
 /*
- * The last entry of a key, among the stores that ever copied each other.
+ * Finds a key's latest journal entry across a family, that is, the Redis servers that have ever
+ * replicated from one another.
  *
- * What a store lost may come back from a copy, and a newer value makes up for it: so the entries of
- * a key form one chain for all of them.  Stores that never met have chains of their own.
+ * Data that one server has lost may come back from a replica, and a newer value supersedes it, so a
+ * key's entries form a single chain for the whole family. Servers that have never replicated from
+ * one another have separate chains.
  */
 #include "sim/redis/store_state.h"
 
@@ -52,7 +54,7 @@ void key_families_join(struct world *world, uint32_t store, uint32_t other)
 void key_family_leave(struct world *world, uint32_t store)
 {
     uint32_t first = ledger_member(world, store);
-    if (first == 0) /* its settings were refused: it never kept a key */
+    if (first == 0) /* The server's settings were rejected, so it never held a key. */
         return;
     uint32_t heir = ledger_next_kin(world, first);
     while (heir != first && journal_store(world, heir) == 0)

@@ -1,9 +1,9 @@
 /*
- * The rows of a keyspace: found by the numbers of their keys.
+ * The hash table that finds a keyspace's rows by key number.
  *
- * A store has few of the world's keys when there are many stores, so rows are found by hash, in
- * blocks of four, and memory grows with the keys that the store has.  Clients write keys one after
- * the other: blocks that follow each other stand side by side in the index, too.
+ * With many Redis servers, each has only a few of the simulation's keys. Rows are therefore found
+ * by hash, in blocks of four, so that memory grows with the keys that a server has. Clients write
+ * keys in sequence, so consecutive blocks are kept close together in the index as well.
  */
 #include "sim/redis/keyspace.h"
 
@@ -15,7 +15,7 @@ static struct key_slot *slots_of(const struct world *world, const struct keyspac
     return arena_at(&world->region, keys->index);
 }
 
-/* The slot of a block, or the free one where it belongs. */
+/* Returns the slot of a block, or the free slot where it belongs. */
 static uint32_t slot_find(const struct world *world, const struct keyspace *keys, uint32_t block)
 {
     const struct key_slot *slots = slots_of(world, keys);
@@ -75,7 +75,8 @@ static COLD bool chunks_grow(struct world *world, struct keyspace *keys)
     return true;
 }
 
-/* The slot of a block that has its rows now; its place is 0 when the region is full. */
+/* Returns the block's slot, allocating its rows if necessary. The slot's `place` is 0 if the
+ * region is full. */
 static struct key_slot block_need(struct world *world, struct keyspace *keys, uint32_t block)
 {
     uint32_t at = keys->index_count == 0 ? 0 : slot_find(world, keys, block);

@@ -1,20 +1,20 @@
 /*
- * What eviction goes by: when a key was used last or, with an LFU policy, how often.
+ * Access tracking for eviction: when a key was last used or, under an LFU policy, how often.
  *
- * Redis keeps both in the same 24 bits of an object (evict.c, object.c of 7.0.15), and a row has
- * one place for both, too: after a change of the policy the old content is read as the new one
+ * Redis keeps both in the same 24 bits of an object (evict.c, object.c of 7.0.15), and a key's row
+ * also has one field for both. After a policy change, the old contents are interpreted the new way
  * until the key is used again.
  */
 #include "sim/redis/key_use.h"
 
 #define COUNTER_BITS  8u
 #define COUNTER_MOST  255u
-#define COUNTER_FIRST 5u /* LFU_INIT_VAL: a new key is not the first to go */
+#define COUNTER_FIRST 5u /* LFU_INIT_VAL, which keeps a new key from being evicted first. */
 #define MINUTES_MOST  65535u
 #define SECONDS_MOST  0xffffffu /* LRU_CLOCK_MAX */
 
-/* A world begins at second 0.  The minutes begin far from that, as those of a real clock are far
- * from any LRU second that is read as a minute. */
+/* The simulation starts at second 0. The minute clock starts far from that, just as a real
+ * clock's minutes are far from any LRU time that is misread as minutes. */
 #define MINUTES_AHEAD 32768u
 
 bool policy_counts_uses(uint64_t policy)
@@ -58,7 +58,7 @@ uint32_t key_frequency(const struct world *world, uint32_t id, const struct key_
     return lost > counter ? 0 : counter - (uint32_t)lost;
 }
 
-/* The higher the counter, the rarer does a use raise it. */
+/* The higher the counter, the less likely an access is to increment it. */
 static COLD void count_use(struct world *world, uint32_t id, struct key_row *row)
 {
     uint32_t counter = key_frequency(world, id, row);
@@ -77,7 +77,8 @@ void key_used(struct world *world, uint32_t id, struct key_row *row)
         use_put(row, (uint32_t)clock_s(world));
 }
 
-/* A command looks a key up once, however many entries it makes of it. */
+/* Returns true if the entry continues the previous entry's command on the same key. A command
+ * accesses a key only once, however many entries it creates. */
 static bool goes_on(const struct world *world, uint32_t position)
 {
     if (position < 2)

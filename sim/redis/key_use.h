@@ -1,23 +1,24 @@
-/*
- * What eviction goes by: when a key was used last or, with an LFU policy, how often.
- */
+/* Access tracking for eviction: when a key was last used or, under an LFU policy, how often. */
 #ifndef SIM_REDIS_KEY_USE_H
 #define SIM_REDIS_KEY_USE_H
 
 #include "sim/redis/store_state.h"
 
-bool policy_counts_uses(uint64_t policy); /* LFU */
-/* A client asked for the key. */
+bool policy_counts_uses(uint64_t policy); /* Returns true for an LFU policy. */
+/* Records that a client has accessed the key. */
 void key_used(struct world *world, uint32_t id, struct key_row *row);
-/* The same for MGET and EXPIRE, which only LFU counts: with LRU, worlds keep their results. */
+/* Records an access by MGET or EXPIRE. Only LFU counts these, so that existing LRU scenarios
+ * keep their results. */
 void key_counted(struct world *world, uint32_t id, struct key_row *row);
-/* The entry at `position` changed its value, or only its time; `existed`: there was such a key. */
+/* These record that the journal entry at `position` changed the key's value, or only its TTL.
+ * `existed` is true if the key existed before. */
 void key_written(struct world *world, uint32_t id, struct key_row *row, uint32_t position,
                  bool existed);
 void key_time_written(struct world *world, uint32_t id, struct key_row *row, uint32_t position);
-void keys_loaded(struct world *world, uint32_t id); /* all of them are new to the process */
+/* Resets the LFU counters after keys have been loaded. */
+void keys_loaded(struct world *world, uint32_t id);
 uint32_t key_idle_s(const struct world *world, const struct key_row *row);
-/* The logarithmic counter of LFU, 0..255, less what it lost since the last use. */
+/* Returns the logarithmic LFU counter (0 to 255), minus its decay since the last access. */
 uint32_t key_frequency(const struct world *world, uint32_t id, const struct key_row *row);
 
 #endif

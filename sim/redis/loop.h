@@ -1,13 +1,14 @@
-/* What the two files of the event loop share. */
+/* Definitions shared by the Redis event loop's files, loop.c and loop_sockets.c. */
 #ifndef SIM_REDIS_LOOP_H
 #define SIM_REDIS_LOOP_H
 
 #include "sim/redis/store_state.h"
 
-/* What is kept with a connection. */
-#define COOKIE_READY   1u /* it stands in the list */
-#define COOKIE_CLOSING 2u /* the peer closed; what it sent before is still to be run */
-#define COOKIE_BLOCKED 4u /* it waits for an answer, and is not read */
+/* Flags in a connection's cookie. */
+#define COOKIE_READY 1u /* The connection is in the ready list. */
+/* The peer has closed, but the commands it sent earlier must still run. */
+#define COOKIE_CLOSING 2u
+#define COOKIE_BLOCKED 4u /* The client is waiting for a reply, so it is not read. */
 
 void loop_send_outbox(struct world *world, uint32_t id);
 

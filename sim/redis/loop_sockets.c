@@ -1,7 +1,10 @@
-/* The event loop's connections: accepted, readable, blocked and closed.  loop.c takes the turns. */
+/*
+ * Handles socket events for the Redis event loop: accepting, reading, blocking and closing
+ * connections. loop.c runs the loop's iterations.
+ */
 #include "sim/redis/loop.h"
 
-/* Redis reads its files and answers from time to time (processEventsWhileBlocked). */
+/* While Redis loads its files, it periodically replies to clients (processEventsWhileBlocked). */
 static COLD void answer_loading(struct world *world, uint32_t id, uint32_t connection)
 {
     struct message request;
@@ -127,7 +130,7 @@ void loop_socket(struct world *world, uint32_t id, uint32_t connection, enum soc
         return;
     }
     switch (what) {
-    case SOCKET_ACCEPTABLE: /* acceptTcpHandler takes all that wait */
+    case SOCKET_ACCEPTABLE: /* acceptTcpHandler accepts all pending connections. */
         for (uint32_t c = tcp_accept(world, id); c != 0; c = tcp_accept(world, id))
             client_accept(world, id, c);
         break;

@@ -1,4 +1,4 @@
-/* What became of the key that a write wrote, for who shows an app's keys. */
+/* Determines what happened to the key of a write, for the screens that show an app's keys. */
 #include "sim/redis/lost_writes.h"
 
 #include "sim/redis/journal/dropped.h"
@@ -9,7 +9,8 @@ static bool writes_value(const struct journal_entry *entry)
     return entry->op == OP_SET || entry->op == OP_INCR || entry->op == OP_EDIT;
 }
 
-/* An entry of the key that the files would bring back, and that is no deletion. */
+/* Returns true if loading the files would restore an older entry of the key that is not a
+ * deletion. */
 static bool older_kept(const struct world *world, uint32_t position, uint64_t restored)
 {
     for (uint32_t p = journal_entry(world, position)->previous; p != 0;) {
@@ -29,7 +30,8 @@ static bool is_there(const struct world *world, uint32_t id, uint32_t key)
     return row != NULL && row->holds != 0 && (expire_ms == 0 || expire_ms > world->now_ns / MS_NS);
 }
 
-/* PFCOUNT only keeps its count in the value: the write before it is still the key's last. */
+/* Skips PFCOUNT entries. They only cache the count in the value, so the write before them is
+ * still the key's last. */
 static uint32_t before_counts(const struct world *world, uint32_t position)
 {
     const struct journal_entry *entry;
@@ -39,7 +41,7 @@ static uint32_t before_counts(const struct world *world, uint32_t position)
     return position;
 }
 
-/* After the write only a time to live ended, which an app had set. */
+/* Returns true if the only change after the write was the expiry of a TTL that an app had set. */
 static bool expires_behind(const struct world *world, uint32_t tip, uint32_t position)
 {
     const struct journal_entry *last = journal_entry(world, tip);
@@ -47,7 +49,7 @@ static bool expires_behind(const struct world *world, uint32_t tip, uint32_t pos
            before_counts(world, last->previous) == position;
 }
 
-/* SET with a time to live that is over by then. */
+/* Returns true for a SET whose TTL has expired by `time_ns`. */
 static bool is_over(const struct world *world, uint32_t position, uint64_t time_ns)
 {
     return (journal_entry(world, position)->flags & ENTRY_PXAT) != 0 &&
@@ -66,7 +68,7 @@ bool store_key_of(const struct world *world, uint64_t write, struct store_kept *
     uint32_t tip = before_counts(world, key_tip(world, id, entry->key));
     if (tip != position && !expires_behind(world, tip, position))
         return false;
-    /* Of a lost write an older value ran out, which had come back. */
+    /* If the write was lost, the value that expired may be an older one that was restored. */
     bool expired = tip != position && (life.lost == 0 || !journal_holds(world, id, tip));
     if (kept->store != id)
         *kept = (struct store_kept){id, store_restores(world, id, true)};
@@ -81,7 +83,8 @@ bool store_key_of(const struct world *world, uint64_t write, struct store_kept *
     return !key->deleted || (key->lost ? key->there : !key->on_disk && key->older_on_disk);
 }
 
-/* Its process held it after the fault; one that does not run would read it from its files. */
+/* Returns true if the process held the entry after the fault or, if it is not running, would
+ * load it from its files. */
 static bool is_kept(const struct world *world, uint32_t id, uint32_t position, uint64_t fault_ns)
 {
     const struct component *store = component_at(world, id);
@@ -90,7 +93,7 @@ static bool is_kept(const struct world *world, uint32_t id, uint32_t position, u
            (store->up != 0 || position <= store_restores(world, id, power));
 }
 
-/* The entry that deleted the key between the write and the fault; 0: none did. */
+/* Returns the entry that deleted the key between the write and the fault, or 0. */
 static uint32_t deletion_behind(const struct world *world, uint32_t id, uint32_t position,
                                 uint64_t fault_ns)
 {
@@ -117,7 +120,7 @@ bool store_key_found(const struct world *world, uint64_t write, uint64_t fault_n
     uint32_t kept = deletion != 0 ? deletion : position;
     const struct journal_entry *entry = journal_entry(world, position);
     if (deletion != 0 && !entry_is_asked(journal_entry(world, deletion)))
-        return false; /* somebody else did it, or it was evicted */
+        return false; /* Another client deleted the key, or it was evicted. */
     while (kept != 0 && !is_kept(world, id, kept, fault_ns))
         kept = journal_entry(world, kept)->previous;
     *key = (struct store_key){.store = id,
@@ -141,7 +144,7 @@ bool store_write_taken(const struct world *world, struct ledger_life *life)
     life->lost_at_ns = journal_dropped_ns(world, life->service, (uint32_t)life->position);
     if (life->lost_at_ns != 0 || life->store == 0 || life->store == life->service)
         return life->lost_at_ns != 0;
-    /* A new master never had it. */
+    /* The new master never had the write. */
     life->lost_at_ns = journal_dropped_ns(world, life->store, (uint32_t)life->position);
     if (life->lost_at_ns == 0)
         life->lost_at_ns = component_at(world, life->store)->up != 0
@@ -162,7 +165,7 @@ void store_key_name(struct text *text, const struct world *world, uint32_t key)
     text_add_char(text, ')');
 }
 
-/* A string as it is; of others how many elements they have. */
+/* Appends a string's value or, for other types, the type and its number of elements. */
 void store_key_value(struct text *text, struct world *world, uint32_t store, uint32_t key)
 {
     const struct keyspace *keys = &store_at(world, store)->keys;

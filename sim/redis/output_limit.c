@@ -1,13 +1,14 @@
 /*
- * client-output-buffer-limit: who does not take what it asked for, or the replication stream, is
- * dropped before it fills the memory (checkClientOutputBufferLimits of Redis 7.0, networking.c;
- * TRUTH redis.repl-outbuf.1: what the kernel's buffers hold does not count).
+ * Implements client-output-buffer-limit. A client that does not read its replies, or a replica that
+ * does not read the replication stream, is disconnected before it fills the memory
+ * (checkClientOutputBufferLimits in networking.c of Redis 7.0). Data in the kernel's buffers does
+ * not count (TRUTH redis.repl-outbuf.1).
  */
 #include <string.h>
 
 #include "sim/redis/config.h"
 
-/* The next word; one that is too long is no number and no class. */
+/* Reads the next word. An overlong word is truncated, and is not a valid number or class. */
 static bool limit_word_next(const char **words, char word[24])
 {
     struct text text = {.at = word, .bytes = 24};
@@ -19,7 +20,7 @@ static bool limit_word_next(const char **words, char word[24])
     return word[0] != '\0';
 }
 
-/* normal, replica (or slave), pubsub; -1: no class. */
+/* Parses normal, replica (or slave), or pubsub. Returns -1 for anything else. */
 static int class_of(const char *word)
 {
     static const char *const names[] = {"normal", "replica", "pubsub"};
@@ -29,7 +30,8 @@ static int class_of(const char *word)
     return -1;
 }
 
-/* A limit of 4 words, or of 3 that means replicas.  Returns NULL, or the real one's words. */
+/* Parses a limit of 4 words or, unless `whole` is set, of 3 words that apply to replicas.
+ * Returns NULL or Redis's error message. */
 static const char *limit_read(const char **words, bool whole, struct output_limit *limits)
 {
     char word[4][24];
@@ -103,8 +105,8 @@ bool output_over(const struct world *world, const struct output_limit *limit, ui
     return hard || (*soft_s != 0 && clock_s(world) + 1 - *soft_s > limit->soft_s);
 }
 
-/* The stream that waits is the backlog's memory, too: a hard limit below its size would save
- * nothing, and counts as its size. */
+/* The pending stream shares its memory with the backlog. A hard limit below the backlog size
+ * would save nothing, so it is raised to that size. */
 static struct output_limit limit_of_replicas(const struct world *world, uint32_t id)
 {
     struct output_limit limits[OUTPUT_CLASSES];
@@ -116,7 +118,8 @@ static struct output_limit limit_of_replicas(const struct world *world, uint32_t
     return limit;
 }
 
-/* Redis prints the whole line of CLIENT LIST; a line of the log has room for these fields. */
+/* Redis prints the client's entire CLIENT LIST line, but the simulated log only has room for
+ * these fields. */
 void client_limit_log(struct world *world, uint32_t id, uint32_t connection, uint64_t output)
 {
     const struct store_client *client = client_find(world, id, connection);

@@ -1,8 +1,8 @@
 /*
- * CLIENT PAUSE: clients wait, and nothing that they asked is lost.
+ * Implements CLIENT PAUSE, which makes clients wait without losing any of their commands.
  *
- * pauseClients, updateClientPauseTypeAndEndTime of Redis 7.0 (networking.c): a second PAUSE never
- * shortens the first; the end is looked at ten times a second.
+ * As in pauseClients and updateClientPauseTypeAndEndTime (networking.c of Redis 7.0), a second
+ * PAUSE never shortens the first, and the end time is checked ten times per second.
  */
 #include "sim/redis/store_state.h"
 

@@ -1,8 +1,8 @@
 /*
- * Pub/Sub of Redis 7.0 (pubsub.c, networking.c): PUBLISH goes to the subscribers of this server, to
- * its replicas, and in a cluster to all nodes.
+ * Pub/Sub as in Redis 7.0 (pubsub.c, networking.c). PUBLISH reaches this server's subscribers, its
+ * replicas and, in a cluster, all nodes.
  *
- * It is not a write: it works whatever refuses SET.  TRUTH pubsub.*.
+ * PUBLISH is not a write, so it works even when SET is refused. TRUTH pubsub.*.
  */
 #include "sim/redis/pubsub.h"
 
@@ -14,7 +14,8 @@
 
 #define RING_FIRST  64u
 #define WRITE_BYTES 65536u /* NET_MAX_WRITES_PER_EVENT */
-#define WRITE_NS    3000u  /* write(2) to a subscriber, once a turn (pubsub.fanout.1) */
+/* The CPU time of write(2) to a subscriber, paid once per loop iteration (pubsub.fanout.1). */
+#define WRITE_NS 3000u
 
 static struct pubsub *pubsub_of(const struct world *world, uint32_t id)
 {
@@ -33,7 +34,7 @@ static struct published *published_at(const struct world *world, const struct pu
     return (struct published *)arena_at(&world->region, pubsub->ring) + (i & (pubsub->limit - 1));
 }
 
-/* --- what waits ------------------------------------------------------------------------------- */
+/* --- Pending messages ------------------------------------------------------------------------- */
 
 static bool ring_grow(struct world *world, struct pubsub *pubsub)
 {
@@ -82,11 +83,11 @@ static void spread(struct world *world, uint32_t id, const struct published *mes
     for (uint32_t i = count; i-- > 0;) {
         uint32_t connection = subscriber_at(world, pubsub, i)->connection;
         client_output(world, id, connection, message->bytes);
-        client_limit_check(world, id, connection); /* may take the subscriber out */
+        client_limit_check(world, id, connection); /* This may remove the subscriber. */
     }
 }
 
-/* The messages that it had not got are lost to its server. */
+/* Marks the messages that the subscriber has not received as lost for its server. */
 static void subscriber_fails(struct world *world, const struct pubsub *pubsub,
                              const struct subscriber *subscriber, enum missed why)
 {
@@ -94,9 +95,9 @@ static void subscriber_fails(struct world *world, const struct pubsub *pubsub,
         bus_message_fails(world, published_at(world, pubsub, i)->post, why);
 }
 
-/* --- writing ---------------------------------------------------------------------------------- */
+/* --- Writing ---------------------------------------------------------------------------------- */
 
-/* One write(2), of as much as the socket takes. */
+/* Performs one write(2), with as much data as the socket accepts. */
 static void subscriber_write(struct world *world, uint32_t id, struct subscriber *subscriber)
 {
     const struct pubsub *pubsub = pubsub_of(world, id);
@@ -120,7 +121,7 @@ static void subscriber_write(struct world *world, uint32_t id, struct subscriber
     store->extra_ns += WRITE_NS;
 }
 
-/* The last one that subscribed is served first (pubsub.serving-order.1). */
+/* The most recent subscriber is served first (pubsub.serving-order.1). */
 void pubsub_write(struct world *world, uint32_t id)
 {
     struct pubsub *pubsub = pubsub_of(world, id);
@@ -132,9 +133,9 @@ void pubsub_write(struct world *world, uint32_t id)
     ring_trim(world, pubsub);
 }
 
-/* --- who subscribes --------------------------------------------------------------------------- */
+/* --- Subscribers ------------------------------------------------------------------------------ */
 
-/* NULL: it is none. */
+/* Returns NULL if the connection is not a subscriber. */
 static struct subscriber *subscriber_find(const struct world *world, uint32_t id,
                                           uint32_t connection)
 {
@@ -176,7 +177,7 @@ void pubsub_closed(struct world *world, uint32_t id, uint32_t connection)
             continue;
         subscriber_fails(world, pubsub, subscriber, MISSED_BUS);
         uint32_t last = pubsub->subscribers.count - 1;
-        for (; i < last; i++) /* the others keep their order */
+        for (; i < last; i++) /* Keep the others in order. */
             *subscriber_at(world, pubsub, i) = *subscriber_at(world, pubsub, i + 1);
         *subscriber_at(world, pubsub, last) = (struct subscriber){0};
         pubsub->subscribers.count--;
@@ -197,14 +198,14 @@ void pubsub_clear(struct world *world, uint32_t id)
     *pubsub = (struct pubsub){0};
 }
 
-/* --- commands --------------------------------------------------------------------------------- */
+/* --- Commands --------------------------------------------------------------------------------- */
 
 #define ROOM            "room:"
 #define ROOM_BYTES      5u
 #define ROOM_NAME_BYTES 20u
-#define PUSH_BYTES      30u /* *4 pmessage room:* */
+#define PUSH_BYTES      30u /* The size of the header: *4, pmessage and the room pattern. */
 
-/* Simulated servers listen to room:*. */
+/* Delivers the message to simulated servers, which subscribe to room:*. */
 static uint32_t servers_hear(struct world *world, uint32_t id, struct string channel, ref post,
                              uint32_t bytes)
 {
@@ -258,7 +259,8 @@ uint32_t pubsub_hear(struct world *world, uint32_t id, ref post)
     return channels_hear(world, id, channel, words) + servers_hear(world, id, channel, 0, bytes);
 }
 
-/* Also to replicas, or in a cluster to the other nodes.  `bytes`: of the command. */
+/* Delivers the message locally, and forwards it to the replicas or, in a cluster, to the other
+ * nodes. `bytes` is the size of the command. */
 static uint32_t publish(struct world *world, uint32_t id, ref post, uint32_t bytes)
 {
     struct store *store = store_at(world, id);
@@ -308,7 +310,7 @@ static struct message run_publish(struct world *world, uint32_t id, const struct
 static struct message run_subscribe(struct world *world, uint32_t id, uint32_t connection)
 {
     struct pubsub *pubsub = pubsub_of(world, id);
-    struct subscriber *subscriber = /* 0: it went before its command was run */
+    struct subscriber *subscriber = /* The connection is 0 if it closed before the command ran. */
         connection == 0 ? NULL
                         : vector_push(&world->region, &pubsub->subscribers, sizeof *subscriber);
     if (subscriber != NULL)

@@ -1,13 +1,13 @@
 /*
- * Pub/Sub of simulated servers: who subscribed to the rooms of a chat, and what waits for each of
- * them.  Apps that listen are query/channels.c's.
+ * Redis Pub/Sub for simulated servers that subscribe to chat rooms, including each subscriber's
+ * pending output. Subscriptions of apps are handled in commands/channels.c.
  *
- * Nothing is stored: a message goes to those who are there now.  What a subscriber's socket does
- * not take waits in its output buffer, until client-output-buffer-limit cuts it off.  All
- * subscribers get the same messages in the same order, so they are kept once, and each
- * subscriber knows how far it is.
+ * Messages are not stored, so only current subscribers receive them. Messages that do not fit into
+ * a subscriber's socket wait in its output buffer, until client-output-buffer-limit disconnects it.
+ * All subscribers receive the same messages in the same order, so each message is kept once and
+ * each subscriber has a position in the sequence.
  *
- * Sentinels' hellos are watched.c's.
+ * Sentinel's hello messages are handled in watched.c.
  */
 #ifndef SIM_REDIS_PUBSUB_H
 #define SIM_REDIS_PUBSUB_H
@@ -15,49 +15,55 @@
 #include "sim/net/message.h"
 #include "sim/net/redis_string.h"
 
-#define DELIVERY_NS 250u /* a message copied into an output buffer */
+#define DELIVERY_NS 250u /* The CPU time to copy a message into an output buffer. */
 
 struct subscriber {
     uint32_t connection;
     uint32_t unused;
-    uint64_t at; /* the message that is written to it next */
+    uint64_t at; /* The next message to write to this subscriber. */
 };
 
-/* A message, while somebody has not got it. */
+/* A message that has not been sent to every subscriber yet. */
 struct published {
-    ref post;       /* sim/net/bus_message.h; 0: an app's words, which servers do not read */
-    uint32_t bytes; /* as a subscriber gets it */
+    /* The chat message (sim/net/bus_message.h), or 0 for an app's message, which simulated
+     * servers do not read. */
+    ref post;
+    uint32_t bytes; /* The size that a subscriber receives. */
 };
 
 struct pubsub {
-    struct vector subscribers; /* struct subscriber, in the order of PSUBSCRIBE */
+    struct vector subscribers; /* struct subscriber, in the order of PSUBSCRIBE. */
     ref ring;                  /* struct published */
     uint32_t limit;
-    uint32_t payloads; /* posts in the ring */
+    uint32_t payloads; /* The number of chat messages in the ring. */
     uint64_t first, next;
 };
 
-/* PSUBSCRIBE room:*, and PUBLISH; other types are not answered here (RESP_NONE). */
+/* Runs PSUBSCRIBE room:* or PUBLISH. Returns a message of type RESP_NONE for any other request. */
 struct message pubsub_run(struct world *world, uint32_t id, uint32_t connection,
                           const struct message *request);
-/* It came by the replication stream or over the cluster bus: it goes to the subscribers of this
- * server.  Returns how many get it. */
+/* Delivers a message, such as one from the replication stream or the cluster bus, to this
+ * server's subscribers. Returns the number of receivers. */
 uint32_t pubsub_hear(struct world *world, uint32_t id, ref post);
-/* The channel, and what a simulated server says there: it has a size and no words, so letters stand
- * for them. */
+/* Builds the channel name and the text of a simulated server's message. The message only has a
+ * size, so its text is filled with letters. */
 void pubsub_room_words(struct world *world, ref post, struct string words[2]);
-/* An app publishes.  How many subscribers of this server get it. */
+/* Publishes an app's message. Returns the number of receivers on this server. */
 uint32_t pubsub_tell(struct world *world, uint32_t id, struct string channel, struct string words);
-/* SPUBLISH: in a cluster only the master of its slot and that master's replicas hear it. */
+/* Implements SPUBLISH. In a cluster, only the slot's master and its replicas receive the
+ * message. */
 uint32_t pubsub_tell_shard(struct world *world, uint32_t id, struct string channel,
                            struct string words);
 
-void pubsub_write(struct world *world, uint32_t id); /* what the sockets take */
+/* Writes as much as the subscribers' sockets accept. */
+void pubsub_write(struct world *world, uint32_t id);
 void pubsub_closed(struct world *world, uint32_t id, uint32_t connection);
-void pubsub_clear(struct world *world, uint32_t id); /* the process is gone */
-/* It is cut off for reading too slowly: loop_closed follows. */
+void pubsub_clear(struct world *world, uint32_t id); /* Called when the process has exited. */
+/* Records that a subscriber is being disconnected for reading too slowly. loop_closed must
+ * follow. */
 void pubsub_cut(struct world *world, uint32_t id, uint32_t connection);
 bool pubsub_is_subscriber(const struct world *world, uint32_t id, uint32_t connection);
-uint64_t pubsub_waiting(const struct world *world, uint32_t id, uint32_t connection); /* bytes */
+/* Returns the subscriber's pending bytes. */
+uint64_t pubsub_waiting(const struct world *world, uint32_t id, uint32_t connection);
 
 #endif

@@ -1,6 +1,4 @@
-/*
- * The files of a store as Redis 7.0 writes them: which there are, and what each of them holds.
- */
+/* Lists a Redis server's files and exports their contents in Redis 7.0's formats. */
 #include "sim/redis/real_files.h"
 
 #include "sim/redis/formats/formats.h"
@@ -46,7 +44,7 @@ char *writing_room(struct writing *writing, uint32_t bytes)
     return writing->room == 0 ? NULL : arena_at(&writing->world->region, writing->room);
 }
 
-/* --- the manifest ----------------------------------------------------------------------------- */
+/* --- The manifest ----------------------------------------------------------------------------- */
 
 static void manifest_line(struct output *output, const char *name, uint64_t sequence, char type)
 {
@@ -66,9 +64,9 @@ static void manifest_lines(struct output *output, void *what)
         manifest_line(output, AOF_INCR_NAME(i), i, 'i');
 }
 
-/* --- what a file holds ------------------------------------------------------------------------ */
+/* --- File contents ---------------------------------------------------------------------------- */
 
-/* The keys of the time when it was made, as a start would have them. */
+/* Rebuilds the keys from the time when the file was created, as loading it would. */
 static void keys_of(struct world *world, uint32_t file, struct keyspace *keys)
 {
     uint32_t picture = (uint32_t)file_at(world, file)->mark[SNAPSHOT_PICTURE];

@@ -1,14 +1,15 @@
 /*
- * The names that redis-server 7.0.15 knows (COMMAND LIST, CONFIG GET *): who types one that is not
- * simulated is told so, and not that Redis has no such thing.
+ * The names that redis-server 7.0.15 knows (COMMAND LIST, CONFIG GET *). They let the simulator
+ * report that a command or setting is not simulated, instead of claiming that Redis does not have
+ * it.
  */
 #include <string.h>
 
 #include "sim/engine/ascii.h"
 #include "sim/redis/real_names.h"
 
-/* Each list is one string, a space before and behind each name.  The groups are those of COMMAND
- * DOCS. */
+/* Each list is a single string with a space before and after every name. The groups are those of
+ * COMMAND DOCS. */
 static const struct {
     const char *group, *names;
 } commands[] = {
@@ -74,7 +75,7 @@ static const char subcommands[] =
     " xgroup|create xgroup|createconsumer xgroup|delconsumer xgroup|destroy xgroup|help"
     " xgroup|setid xinfo|consumers xinfo|groups xinfo|help xinfo|stream ";
 
-/* CONFIG SET: "can't set immutable config" */
+/* CONFIG SET rejects these with "can't set immutable config". */
 static const char immutable_settings[] =
     " aclfile always-show-logo aof_rewrite_cpulist appenddirname appendfilename bgsave_cpulist"
     " bio_cpulist cluster-config-file cluster-enabled cluster-port daemonize databases"
@@ -83,7 +84,8 @@ static const char immutable_settings[] =
     " set-proc-title slaveof socket-mark-id supervised syslog-enabled syslog-facility"
     " syslog-ident tcp-backlog unixsocket unixsocketperm ";
 
-/* "can't set protected config", unless enable-protected-configs allows it */
+/* CONFIG SET rejects these with "can't set protected config", unless enable-protected-configs
+ * allows them. */
 static const char protected_settings[] = " dbfilename dir ";
 
 static const char settings[] =

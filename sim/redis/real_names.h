@@ -1,19 +1,19 @@
-/*
- * What redis-server 7.0.15 has, whether it is simulated or not.
- */
+/* The commands and settings of redis-server 7.0.15, whether or not they are simulated. */
 #ifndef SIM_REDIS_REAL_NAMES_H
 #define SIM_REDIS_REAL_NAMES_H
 
 #include "sim/engine/world.h"
 
-/* This command, or "client|caching". */
+/* Accepts a command, or a subcommand in the form "client|caching". */
 bool redis_has_command(const char *name);
-/* What COMMAND DOCS counts it to: "string"; NULL: Redis has no such command. */
+/* Returns the command's group in COMMAND DOCS, such as "string", or NULL if Redis has no such
+ * command. */
 const char *redis_group(const char *name);
 bool redis_has_setting(const char *name);
-/* Why CONFIG SET never changes this setting; NULL: it may. */
+/* Returns the reason why CONFIG SET cannot change this setting, or NULL if it can. */
 const char *config_kept(const char *name);
-/* Redis has it, the lab does not: says so in English and Korean. */
+/* Appends a message, in English and Korean, that Redis has this feature but the simulator does
+ * not. */
 void answer_not_simulated(struct text *answer, const char *what, const char *here);
 
 #endif

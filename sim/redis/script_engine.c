@@ -1,4 +1,6 @@
-/* The engine of scripts that the program has set, and SHA-1 (FIPS 180-4), which names a script. */
+/*
+ * Holds the registered script engine, and implements SHA-1 (FIPS 180-4), which identifies scripts.
+ */
 #include "sim/redis/script_engine.h"
 
 #include <stddef.h>

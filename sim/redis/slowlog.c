@@ -1,5 +1,5 @@
 /*
- * What SLOWLOG and LATENCY remember: slow commands, and what held the main thread up (slowlog.c,
+ * Records slow commands for SLOWLOG, and stalls of the main thread for LATENCY (slowlog.c,
  * latency.c of Redis 7.0).
  */
 #include <string.h>
@@ -30,7 +30,7 @@ void slowlog_trim(struct world *world, uint32_t id, uint64_t most)
     rows->count -= gone;
 }
 
-/* "xxxx... (72 more bytes)" */
+/* Formats an argument, and truncates a long one as "xxxx... (72 more bytes)". */
 static void shown_add(struct text *text, struct string word)
 {
     text_clear(text);
@@ -42,7 +42,8 @@ static void shown_add(struct text *text, struct string word)
     text_add(text, " more bytes)");
 }
 
-/* The last of 32 words says how many more there are; behind them stands the client's name. */
+/* Packs the arguments, followed by the client's name. With more than 32 arguments, the last one
+ * is replaced by a count of the rest. */
 static uint32_t words_pack(char *packed, const struct string *words, uint32_t count,
                            struct string name)
 {
@@ -70,7 +71,8 @@ static bool is_slow(const struct world *world, uint32_t id, uint64_t ns)
            least_us != store_parameters[STORE_SLOWLOG_SLOWER_THAN].maximum;
 }
 
-/* An app's connection has the name that it gave itself. */
+/* Returns the name that an app has set for its connection, or a simulated client's component
+ * name. */
 static struct string name_of(const struct world *world, uint32_t id, uint32_t connection,
                              uint32_t peer)
 {
@@ -136,7 +138,7 @@ static COLD void slow_message_push(struct world *world, uint32_t id, uint32_t co
     struct string words[3] = {string_of(names[request->type]), string_of(key), {"", 0}};
     const struct keyspace *keys = &store_at(world, id)->keys;
     const struct key_row *row = key_row(world, keys, (uint32_t)request->command.key);
-    if (value > 0 && row != NULL && row->holds != 0) /* the value that it just wrote */
+    if (value > 0 && row != NULL && row->holds != 0) /* Show the value that was just written. */
         words[2] = key_string(world, keys, row);
     slow_push(world, id, connection, words, value > 0 ? 3 : 2, ns);
 }
@@ -171,7 +173,7 @@ void latency_forget(struct world *world, uint32_t id, enum latency_event event)
     memset(series_at(world, id, event), 0, sizeof(struct latency));
 }
 
-/* Of one second the worst counts. */
+/* Only the worst sample of each second is kept. */
 void latency_add(struct world *world, uint32_t id, enum latency_event event, uint64_t ns)
 {
     uint64_t least_ms = parameter_get(world, id, STORE_LATENCY_THRESHOLD), ms = ns / MS_NS;
@@ -206,7 +208,7 @@ void latency_wait_ends(struct world *world, uint32_t id, enum latency_event even
 {
     uint64_t ns = world->now_ns - tools_of(world, id)->waits_ns;
     latency_add(world, id, event, ns);
-    if (event == LATENCY_AOF_WRITE) /* and once more by what it waited for */
+    if (event == LATENCY_AOF_WRITE) /* Also record it under the event for its cause. */
         latency_add(world, id,
                     store_at(world, id)->aof.fsync_runs != 0 ? LATENCY_AOF_WRITE_FSYNC
                     : child_active(world, id)                ? LATENCY_AOF_WRITE_CHILD

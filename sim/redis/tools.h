@@ -1,6 +1,6 @@
 /*
- * What people order with an admin tool and what then takes time: CLIENT PAUSE, FAILOVER, commands
- * of `tell` that have to wait; and what SLOWLOG and LATENCY remember.
+ * State for Redis's administrative features: long-running operations (CLIENT PAUSE, FAILOVER, and
+ * `tell` commands that have to wait), SLOWLOG, LATENCY and command statistics.
  */
 #ifndef SIM_REDIS_TOOLS_H
 #define SIM_REDIS_TOOLS_H
@@ -12,28 +12,28 @@
 /* server.failover_state of Redis 7.0 */
 enum takeover_state { TAKEOVER_NONE, TAKEOVER_WAITS, TAKEOVER_RUNS };
 
-/* FAILOVER: a master that is well hands its role over.  It holds writes until the replica has what
- * it has, so nothing is lost. */
+/* The state of FAILOVER, in which a healthy master hands over its role. The master pauses writes
+ * until the replica has caught up, so nothing is lost. */
 struct takeover {
     uint32_t state;  /* enum takeover_state */
-    uint32_t target; /* component; 0: whoever has caught up */
+    uint32_t target; /* The component, or 0 for any replica that has caught up. */
     uint32_t force;
     uint32_t unused;
-    uint64_t until_ns; /* 0: no TIMEOUT */
+    uint64_t until_ns; /* 0 if no TIMEOUT was given. */
 };
 
-/* An entry of SLOWLOG. */
+/* A SLOWLOG entry. */
 struct slow {
     uint64_t time_s, us;
     uint32_t id;
-    uint32_t peer; /* component; 0: `tell` */
+    uint32_t peer; /* The component, or 0 for `tell`. */
     uint32_t port;
-    uint32_t count; /* of its words */
-    ref words;      /* packed, and the client's name behind them */
+    uint32_t count; /* The number of arguments. */
+    ref words;      /* The packed arguments, followed by the client's name. */
     uint64_t bytes;
 };
 
-/* What held the main thread up, as LATENCY names it. */
+/* The causes of main thread stalls, as LATENCY names them. */
 enum latency_event {
     LATENCY_COMMAND,
     LATENCY_FORK,
@@ -50,15 +50,16 @@ enum latency_event {
 struct latency {
     uint32_t next, most_ms;
     struct {
-        uint32_t time_s, ms; /* time_s 0: none */
+        uint32_t time_s, ms; /* A time_s of 0 marks an unused sample. */
     } samples[LATENCY_SAMPLES];
 };
 
-/* CPU time of a command, and in picoseconds of each byte of its value. */
+/* The CPU time per command in nanoseconds, and per byte of its value in picoseconds. */
 #define TURN_COMMAND_NS 1000u
 #define TURN_BYTE_PS    150u
 
-/* What INFO calls instantaneous: ten times a second a sample, the mean of sixteen. */
+/* INFO's instantaneous metrics, which are sampled ten times per second and averaged over sixteen
+ * samples. */
 enum flow { FLOW_COMMANDS, FLOW_INPUT, FLOW_OUTPUT, FLOWS };
 #define FLOW_SAMPLES 16u
 struct flow_samples {
@@ -69,20 +70,24 @@ struct flow_samples {
 /* INFO commandstats and errorstats */
 #define CALLS_PLACES (RESP_TYPES_END + 8)
 struct call_count {
-    uint64_t command; /* command_number */
+    uint64_t command; /* See command_number. */
     uint64_t calls, ns, rejected, failed;
 };
 struct calls {
-    /* Of simulated clients, by calls_place. */
+    /* The calls of simulated clients, indexed by calls_type_index. */
     uint64_t heard[CALLS_PLACES], heard_rejected[CALLS_PLACES], heard_failed[CALLS_PLACES];
-    struct vector commands; /* struct call_count: of apps and `tell` */
+    struct vector commands; /* struct call_count, for the commands of apps and `tell`. */
     struct vector errors;
     uint64_t error_replies;
-    uint32_t heard_ns; /* CPU time of one of `heard` at the last calls_follow_speed; 0: none yet */
-    ref rows_of;       /* u16 by command_number: its row in `commands` + 1; 0: not made yet */
+    /* The CPU time per simulated command at the last calls_follow_speed, or 0 before the first. */
+    uint32_t heard_ns;
+    /* A u16 per command_number, with its index in `commands` plus 1. This is 0 until it is
+     * allocated. */
+    ref rows_of;
 };
 
-/* A store takes at most four requests each of the protocols of replication and of Sentinel. */
+/* Maps a message type to an index. A server accepts at most four request types each from the
+ * replication and Sentinel protocols. */
 static inline unsigned calls_place(unsigned type)
 {
     if (type < RESP_TYPES_END)
@@ -90,71 +95,77 @@ static inline unsigned calls_place(unsigned type)
     return RESP_TYPES_END + (type >> PROTOCOL_SHIFT == PROTOCOL_SENTINEL ? 4u : 0u) + (type & 3u);
 }
 
-/* A script that does not end holds the main thread (query/script_stuck.c). */
+/* The state of an endless script that is blocking the main thread (commands/script_stuck.c). */
 enum stuck {
     STUCK_NO,
-    STUCK_NEW,    /* its command has not returned yet */
-    STUCK_SILENT, /* before busy-reply-threshold: no client is read */
-    STUCK_BUSY,   /* clients get -BUSY */
-    STUCK_KILLED  /* the next turn ends it */
+    STUCK_NEW,    /* The script's command has not returned yet. */
+    STUCK_SILENT, /* busy-reply-threshold has not passed yet, so no client is read. */
+    STUCK_BUSY,   /* Clients receive -BUSY. */
+    STUCK_KILLED  /* The next loop iteration ends the script. */
 };
 
 struct tools {
-    uint64_t pause_until_ns; /* CLIENT PAUSE; 0: none */
-    uint32_t pause_all;      /* reads, too */
+    uint64_t pause_until_ns; /* The end of CLIENT PAUSE, or 0. */
+    uint32_t pause_all;      /* Reads are paused too. */
     uint32_t stuck;          /* enum stuck */
-    uint64_t script_bytes;   /* of used_memory */
-    ref scripts;             /* struct scripts; 0: none yet */
+    uint64_t script_bytes;   /* The scripts' share of used_memory. */
+    ref scripts;             /* struct scripts, or 0 until it is needed. */
     uint32_t unused;
     struct takeover takeover;
-    struct vector slowlog; /* struct slow, the oldest first */
+    struct vector slowlog; /* struct slow, oldest first. */
     uint32_t slow_next;
-    uint32_t saves;     /* enum save_order: why the main thread saves */
-    uint64_t waits_ns;  /* since when it waits for its disk */
-    uint64_t flow_next; /* place of the next sample */
+    uint32_t saves;     /* enum save_order: why the main thread is saving. */
+    uint64_t waits_ns;  /* When the main thread began waiting for the disk. */
+    uint64_t flow_next; /* The index of the next sample. */
     struct flow_samples flows[FLOWS];
-    ref latency; /* struct latency[LATENCY_EVENTS]; 0: none yet */
+    ref latency; /* struct latency[LATENCY_EVENTS], or 0 until it is needed. */
     struct calls calls;
 };
 
-/* The process is gone. */
+/* Frees this state when the process has exited. */
 void tools_forget(struct world *world, uint32_t id);
 
 /* --- pause.c ---------------------------------------------------------------------------------- */
-/* Clients' writes wait because somebody said so: CLIENT PAUSE, FAILOVER. */
+/* Returns true if CLIENT PAUSE or FAILOVER has paused writes. */
 bool pause_writes(const struct world *world, uint32_t id);
-bool pause_all(const struct world *world, uint32_t id); /* and all that clients say */
+/* Returns true if all commands are paused. */
+bool pause_all(const struct world *world, uint32_t id);
 void pause_begin(struct world *world, uint32_t id, uint64_t ms, bool all);
 void pause_end(struct world *world, uint32_t id);  /* CLIENT UNPAUSE */
-void pause_cron(struct world *world, uint32_t id); /* its time may be over */
+void pause_cron(struct world *world, uint32_t id); /* Ends the pause if it has expired. */
 
 /* --- calls.c ---------------------------------------------------------------------------------- */
 struct query;
-/* A command in words ran for `ns`, or was refused; its answer begins at `begun`. */
+/* Records a parsed command that ran for `ns` or was rejected. Its reply starts at offset
+ * `begun`. */
 void calls_answered(struct query *query, uint32_t begun, bool ran, uint64_t ns);
-/* A simulated client's request got an answer that may be an error. */
+/* Records the reply to a simulated client's request, which may be an error. */
 void calls_heard_error(struct world *world, uint32_t id, uint16_t request, uint16_t answer);
-const char *calls_heard_name(uint32_t type); /* "set" for RESP_SET; "NULL" if it has no name */
-/* Ten times a second: a new cpu-speed does not change the time of the commands before it. */
+/* Returns "set" for RESP_SET, and "NULL" for a type without a name. */
+const char *calls_heard_name(uint32_t type);
+/* Runs ten times per second, so that a new cpu-speed does not change the time of earlier
+ * commands. */
 void calls_follow_speed(struct world *world, uint32_t id);
 void calls_forget(struct world *world, uint32_t id);
 void calls_commands_add(struct world *world, uint32_t id, struct text *text);
 void calls_errors_add(struct world *world, uint32_t id, struct text *text);
 
 /* --- info.c ----------------------------------------------------------------------------------- */
-void info_sample(struct world *world, uint32_t id); /* ten times a second */
+void info_sample(struct world *world, uint32_t id); /* Runs ten times per second. */
 
 /* --- slowlog.c -----------------------------------------------------------------------------------
  */
 enum save_order { SAVE_OF_ITSELF, SAVE_ORDERED, SAVE_OF_FLUSHALL };
-/* A simulated client's command was run: it may have been slow. */
+/* Logs a simulated client's command if it was slow. */
 void slowlog_heard(struct world *world, uint32_t id, uint32_t connection,
                    const struct message *request);
-/* The same of a command in words, for LATENCY, too; connection 0: `tell`. */
+/* Logs a parsed command if it was slow, and also records it for LATENCY. Connection 0 is `tell`. */
 void slowlog_add(struct world *world, uint32_t id, uint32_t connection, const struct string *words,
                  uint32_t count, uint64_t ns);
-void slowlog_saved(struct world *world, uint32_t id);               /* SAVE is over */
-void slowlog_trim(struct world *world, uint32_t id, uint64_t most); /* so many entries stay */
+/* Called when a foreground save has finished. */
+void slowlog_saved(struct world *world, uint32_t id);
+/* Keeps the newest `max_entries` entries. */
+void slowlog_trim(struct world *world, uint32_t id, uint64_t most);
 void latency_add(struct world *world, uint32_t id, enum latency_event event, uint64_t ns);
 void latency_wait_begins(struct world *world, uint32_t id);
 void latency_wait_ends(struct world *world, uint32_t id, enum latency_event event);
@@ -162,11 +173,13 @@ const struct latency *latency_of(const struct world *world, uint32_t id, enum la
 void latency_forget(struct world *world, uint32_t id, enum latency_event event);
 
 /* --- replication/takeover.c ------------------------------------------------------------------- */
-/* beforeSleep, replicationCron: has the replica caught up, or is it time? */
+/* Checks whether the replica has caught up or the timeout has expired (beforeSleep,
+ * replicationCron). */
 void takeover_check(struct world *world, uint32_t id);
-/* The other one answered PSYNC FAILOVER. */
+/* Handles the replica's reply to PSYNC FAILOVER. */
 void takeover_answered(struct world *world, uint32_t id, bool taken);
-/* A replica is asked to be the master from here on; false: it is not this history's. */
+/* Handles a request for this replica to become the master. Returns false if the replication ID
+ * does not match. */
 bool takeover_asked(struct world *world, uint32_t id, uint64_t replid);
 
 #endif

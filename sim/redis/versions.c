@@ -1,4 +1,4 @@
-/* Where the values of keys came from, and which cached values are stale.  See versions.h. */
+/* Tracks where the values of keys came from, and finds stale cached values. See versions.h. */
 #include "sim/redis/versions.h"
 
 #include <string.h>

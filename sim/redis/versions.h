@@ -1,8 +1,8 @@
 /*
- * Where the values of keys came from, for the counters of wrong data.
+ * Records where the values of keys came from, for the metrics that count wrong data.
  *
- * The records belong to positions in the journal rather than to a store, so they remain valid on
- * replicas and after a restart.  Redis has nothing like them, and they use no simulated memory.
+ * The records belong to journal positions rather than to a Redis server, so they remain valid on
+ * replicas and after a restart. Redis has nothing like them, and they use no simulated memory.
  */
 #ifndef SIM_REDIS_VERSIONS_H
 #define SIM_REDIS_VERSIONS_H

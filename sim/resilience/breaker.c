@@ -1,10 +1,13 @@
-/* The circuit breaker: a window of results, and three states (CircuitBreakerStateMachine.java). */
+/*
+ * Implements the circuit breaker: a sliding window of results and three states
+ * (CircuitBreakerStateMachine.java).
+ */
 #include "sim/resilience/mitigation_parameters.h"
 #include "sim/resilience/gate.h"
 
 static const char *const state_names[] = {"CLOSED", "HALF_OPEN", "OPEN"};
 
-/* --- the window ------------------------------------------------------------------------------- */
+/* --- Sliding window --------------------------------------------------------------------------- */
 
 static void window_empty(struct world *world, struct breaker *b)
 {
@@ -15,7 +18,8 @@ static void window_empty(struct world *world, struct breaker *b)
     b->sum = (struct results){0, 0, 0, 0};
 }
 
-/* As the state and the settings want it; one of another shape begins empty. */
+/* Sizes the window for the current state and settings. If its size or type changes, it starts
+ * empty. */
 static bool window_fit(struct world *world, uint32_t id, struct breaker *b)
 {
     bool half = b->state == BREAKER_HALF_OPEN;
@@ -64,7 +68,7 @@ static void window_add(struct world *world, struct breaker *b, bool failed, bool
     results_add(&b->sum, failed, slow);
 }
 
-/* --- the states ------------------------------------------------------------------------------- */
+/* --- States ----------------------------------------------------------------------------------- */
 
 static uint64_t open_until(const struct world *world, uint32_t id, const struct breaker *b)
 {
@@ -83,7 +87,7 @@ static void breaker_arm(struct world *world, uint32_t id, uint32_t gate)
                         mitigations_of(world, id)->event, &payload);
 }
 
-/* An open one keeps the results that opened it. */
+/* Enters a state. An open breaker keeps the results that opened it. */
 static void breaker_enter(struct world *world, uint32_t id, uint32_t gate, enum breaker_state state)
 {
     struct breaker *b = &gate_at(world, id, gate)->breaker;
@@ -135,7 +139,7 @@ static bool reaches(uint64_t count, uint64_t of, uint64_t share)
     return count * MITIGATION_ALL >= of * share;
 }
 
-/* A result counts in the state that it finds, whenever its call began. */
+/* A result counts toward the current state, regardless of when its call started. */
 void breaker_record(struct world *world, uint32_t id, uint32_t gate, bool failed, uint64_t took_ns)
 {
     struct breaker *b = &gate_at(world, id, gate)->breaker;
@@ -155,7 +159,8 @@ void breaker_record(struct world *world, uint32_t id, uint32_t gate, bool failed
 void breaker_timer(struct world *world, uint32_t id, uint32_t gate)
 {
     gate_at(world, id, gate)->breaker.timer = 0;
-    if (!component_at(world, id)->paused) /* else the next call does it */
+    /* If the process is paused, the next call makes the transition. */
+    if (!component_at(world, id)->paused)
         breaker_turn(world, id, gate, BREAKER_HALF_OPEN);
 }
 
@@ -166,7 +171,8 @@ void breaker_changed(struct world *world, uint32_t id, uint32_t gate)
         breaker_forget(world, id, gate);
     else if (b->state == BREAKER_HALF_OPEN && b->size != 0 &&
              b->size != cure_get(world, id, MITIGATION_HALF_OPEN_CALLS))
-        breaker_enter(world, id, gate, BREAKER_HALF_OPEN); /* an empty window needs its permits */
+        /* The window restarts empty, so the permits must be reset too. */
+        breaker_enter(world, id, gate, BREAKER_HALF_OPEN);
     else
         breaker_arm(world, id, gate);
 }
@@ -176,9 +182,9 @@ void breaker_forget(struct world *world, uint32_t id, uint32_t gate)
     breaker_enter(world, id, gate, BREAKER_CLOSED);
 }
 
-/* --- what people see -------------------------------------------------------------------------- */
+/* --- Metrics and the actuator endpoint -------------------------------------------------------- */
 
-/* The worst of its breakers. */
+/* Returns the worst state among the component's breakers. */
 static enum breaker_state cures_breaker_state(const struct world *world, uint32_t id)
 {
     uint32_t worst = BREAKER_CLOSED;
@@ -204,7 +210,8 @@ bool mitigation_read_open_time(struct world *world, uint32_t id, struct value *v
     return metric_result(value, open_ns);
 }
 
-/* Thousandths of a percent, with a decimal at least, as Java prints them. */
+/* Appends a rate, given in thousandths of a percent, with at least one decimal, as Java prints
+ * it. */
 static void rate_add(struct text *text, const char *name, int64_t rate)
 {
     text_add(text, name);
@@ -212,7 +219,7 @@ static void rate_add(struct text *text, const char *name, int64_t rate)
     text_add(text, rate % (int64_t)PERCENT_ONE == 0 ? ".0%\"," : "%\",");
 }
 
-/* -1 % until there are results enough. */
+/* Returns the rate, or -1% until the window has the minimum number of calls. */
 static int64_t rate_of(const struct breaker *b, uint64_t count)
 {
     if (b->sum.calls == 0 || b->sum.calls < b->minimum)

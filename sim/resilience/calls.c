@@ -1,32 +1,35 @@
-/* The way of a call through breaker, rate limiter and bulkhead, and from one attempt to the next.
+/*
+ * Moves each call through the circuit breaker, the rate limiter and the bulkhead, and schedules its
+ * retries.
  */
 #include <string.h>
 
 #include "sim/resilience/gate.h"
 
-#define THROW_NS (100 * US_NS) /* until an app that gets an exception at once calls again */
+/* Minimum delay before an application retries after an immediate exception. */
+#define THROW_NS (100 * US_NS)
 
-/* What comes next for it. */
+/* The next step of a call. */
 enum phase {
-    PHASE_DUE,     /* the breaker is asked */
-    PHASE_LIMITED, /* the rate limiter refuses it */
-    PHASE_PASSED,  /* its time-out begins */
-    PHASE_TIMED,   /* the bulkhead is asked */
-    PHASE_QUEUED,  /* it waits for a place there, ... */
-    PHASE_FULL,    /* ... has got none, ... */
-    PHASE_INSIDE   /* ... or has one */
+    PHASE_DUE,     /* Ask the circuit breaker for a permit. */
+    PHASE_LIMITED, /* Reject the call because of the rate limiter. */
+    PHASE_PASSED,  /* Start the timeout. */
+    PHASE_TIMED,   /* Ask the bulkhead for a slot. */
+    PHASE_QUEUED,  /* The call is waiting for a bulkhead slot. */
+    PHASE_FULL,    /* Reject the call because the bulkhead is full. */
+    PHASE_INSIDE   /* The call holds a bulkhead slot. */
 };
 
 struct call {
-    uint32_t before, after; /* among the ready, the free, or in its gate's queue */
+    uint32_t before, after; /* Links in the ready list, the free list or the gate's queue. */
     uint32_t gate, tries;
     uint8_t phase;         /* enum phase */
-    uint8_t is_ready;      /* 1: it stands among the ready */
-    uint8_t is_retry;      /* 1: it counts in its gate's `retrying` */
-    uint8_t is_trial;      /* 1: it has a permit of a half-open breaker */
-    uint32_t breaker_only; /* 1: retries, the rate limiter and the bulkhead do not apply. */
+    uint8_t is_ready;      /* 1 if the call is in the ready list. */
+    uint8_t is_retry;      /* 1 if the call is counted in its gate's `retrying`. */
+    uint8_t is_trial;      /* 1 if the call holds a permit of a half-open breaker. */
+    uint32_t breaker_only; /* 1 if retries, the rate limiter and the bulkhead do not apply. */
     uint64_t caller;
-    uint64_t begun_ns; /* this attempt */
+    uint64_t begun_ns; /* Start of the current attempt. */
     event_id timer;
 };
 
@@ -41,9 +44,9 @@ static struct row_links links(const struct world *world, uint32_t id)
     return ROW_LINKS(struct call, before, call_at(world, id, 1));
 }
 
-/* --- waiting ---------------------------------------------------------------------------------- */
+/* --- Waiting ---------------------------------------------------------------------------------- */
 
-/* It goes on with this phase, after the wait. */
+/* Schedules the call to continue with `phase` after `wait_ns`. */
 static void call_go(struct world *world, uint32_t id, uint32_t call, enum phase phase,
                     uint64_t wait_ns)
 {
@@ -53,7 +56,7 @@ static void call_go(struct world *world, uint32_t id, uint32_t call, enum phase 
     c->is_ready = wait_ns == 0;
     if (wait_ns != 0)
         c->timer = world_after(world, wait_ns, id, mitigations_of(world, id)->event, &payload);
-    else if (phase == PHASE_DUE) /* an attempt that has begun comes before the next one */
+    else if (phase == PHASE_DUE) /* Attempts in progress take priority over new ones. */
         row_list_put_last(links(world, id), &mitigations_of(world, id)->ready, call);
     else
         row_list_put_first(links(world, id), &mitigations_of(world, id)->ready, call);
@@ -95,7 +98,7 @@ void bulkhead_admit(struct world *world, uint32_t id, uint32_t gate)
     }
 }
 
-/* --- beginning and end ------------------------------------------------------------------------ */
+/* --- Starting and finishing calls ------------------------------------------------------------- */
 
 uint32_t mitigation_gate(struct world *world, uint32_t id, const char *name)
 {
@@ -138,7 +141,7 @@ uint32_t mitigation_call_breaker_only(struct world *world, uint32_t id, uint32_t
     return call;
 }
 
-/* An attempt without a result lets another one try the half-open breaker. */
+/* An attempt that records no result returns its permit to the half-open breaker. */
 static void permit_release(struct world *world, uint32_t id, const struct call *c)
 {
     struct breaker *breaker = &gate_at(world, id, c->gate)->breaker;
@@ -146,7 +149,7 @@ static void permit_release(struct world *world, uint32_t id, const struct call *
         breaker->permits--;
 }
 
-/* Gives back all that its attempt holds. */
+/* Releases everything that the call's current attempt holds. */
 static void attempt_leave(struct world *world, uint32_t id, uint32_t call)
 {
     struct call *c = call_at(world, id, call);
@@ -167,7 +170,7 @@ void mitigation_drop(struct world *world, uint32_t id, uint32_t call)
     row_list_put_first(links(world, id), &mitigations_of(world, id)->free, call);
 }
 
-/* The Retry around it all. */
+/* Applies Retry, the outermost decorator: schedules another attempt or fails the call. */
 static enum mitigation_end call_failed(struct world *world, uint32_t id, uint32_t call,
                                        unsigned why)
 {
@@ -189,7 +192,7 @@ static enum mitigation_end call_failed(struct world *world, uint32_t id, uint32_
     all->withheld += wanted;
     g->errors[error]++;
     if ((why >= REFUSED_BREAKER && why <= REFUSED_BUDGET) ||
-        why == REFUSED_TIMED_OUT) /* the owner logs the others */
+        why == REFUSED_TIMED_OUT) /* The owner logs other errors. */
         gate_log_error(world, id, c->gate, error);
     mitigation_drop(world, id, call);
     return wanted ? MITIGATION_WITHHELD : MITIGATION_OVER;
@@ -215,7 +218,7 @@ enum mitigation_end mitigation_answered(struct world *world, uint32_t id, uint32
     return MITIGATION_OVER;
 }
 
-/* --- steps: each is true when it has something to tell the owner ------------------------------ */
+/* --- Steps, which return true when the owner has to act on `turn` ----------------------------- */
 
 static bool step_refuse(struct world *world, uint32_t id, struct cure_turn *turn, enum refusal why,
                         uint64_t *counter)
@@ -300,9 +303,9 @@ bool mitigation_next(struct world *world, uint32_t id, struct cure_turn *turn)
     return false;
 }
 
-/* --- all at once ------------------------------------------------------------------------------ */
+/* --- Process exit and removal ----------------------------------------------------------------- */
 
-/* What was counted is the lab's, and stays. */
+/* The counters belong to the simulator, not to the process, so they are kept. */
 void mitigations_gone(struct world *world, uint32_t id)
 {
     struct mitigations *all = mitigations_of(world, id);

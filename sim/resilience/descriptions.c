@@ -1,4 +1,4 @@
-/* The exceptions that callers get, in the words of the real libraries. */
+/* Formats and counts the exceptions that callers get, using the messages of the real libraries. */
 #include <string.h>
 
 #include "sim/kafka/producing.h"
@@ -52,7 +52,7 @@ void gate_log_error(struct world *world, uint32_t id, uint32_t gate, unsigned er
     component_log_often(world, id, line.at);
 }
 
-/* --- report errors ---------------------------------------------------------------------------- */
+/* --- `report errors` -------------------------------------------------------------------------- */
 
 struct failure {
     char target[NAME_BYTES];
@@ -149,7 +149,7 @@ bool exceptions_read(const char *list, uint64_t *bits, char *word, size_t room)
                 {"HttpStatusCodeException", REFUSED_STATUS}};
     const size_t count = sizeof rows / sizeof rows[0];
     for (*bits = 0; text_list_next(&list, word, room);) {
-        const char *dot = strrchr(word, '.'); /* its package may stand before it */
+        const char *dot = strrchr(word, '.'); /* The name may be qualified by its package. */
         size_t i = 0;
         while (i < count && strcmp(dot != NULL ? dot + 1 : word, rows[i].name) != 0)
             i++;

@@ -1,15 +1,20 @@
-/* What the files of the cures share: the state before one target. */
+/*
+ * Declarations shared by the files in sim/resilience. A gate holds a caller's circuit breaker, rate
+ * limiter, bulkhead and retry budget for one target.
+ */
 #ifndef SIM_RESILIENCE_GATE_H
 #define SIM_RESILIENCE_GATE_H
 
 #include "sim/resilience/mitigation.h"
 
-#define BUDGET_NONE    UINT64_MAX /* the words of retry_budget; else thousandths of a percent */
+/* Special values of retry_budget. Any other value is in thousandths of a percent. */
+#define BUDGET_NONE    UINT64_MAX
 #define BUDGET_ENVOY   2000001
 #define BUDGET_GRPC    2000002
-#define BUDGET_SECONDS 10 /* Finagle's deposits last so long */
+#define BUDGET_SECONDS 10 /* Lifetime of a deposit in Finagle's budget. */
 
-/* Errors are counted by enum refusal; a half-open breaker has words of its own. */
+/* Errors are counted by enum refusal. A half-open breaker has its own message, so it has an
+ * extra slot. */
 enum { GATE_HALF_OPEN_ERROR = REFUSAL_COUNT, GATE_ERRORS };
 
 struct results {
@@ -17,31 +22,31 @@ struct results {
 };
 
 struct breaker {
-    ref ring;      /* struct results[size]: one for each call, or second */
-    uint32_t size; /* 0: no result yet */
+    ref ring;      /* struct results[size], with one entry per call or per second. */
+    uint32_t size; /* 0 until the first result. */
     uint32_t by_time;
     uint32_t state; /* enum breaker_state */
-    uint64_t head;  /* the call or the second that came last */
+    uint64_t head;  /* Number of the latest call or second. */
     struct results sum;
-    uint64_t minimum; /* of results for a decision */
-    uint64_t permits; /* given out while half-open */
+    uint64_t minimum; /* Results needed before the breaker can change state. */
+    uint64_t permits; /* Permits issued while half-open. */
     uint64_t not_permitted;
-    uint64_t since_ns; /* in this state */
+    uint64_t since_ns; /* When the current state was entered. */
     event_id timer;
 };
 
 struct gate {
     char name[NAME_BYTES];
     struct breaker breaker;
-    uint64_t cycle;        /* of the rate limiter: the period, ... */
-    uint64_t taken;        /* ... and its permits that are gone, with those of later ones */
-    uint32_t inside;       /* attempts that have a place in the bulkhead */
-    uint32_t retrying;     /* calls that are past their first attempt */
-    uint32_t timed;        /* attempts that are under way or wait for a place */
-    uint32_t tokens_gone;  /* thousandths, of gRPC's ten */
-    struct row_list queue; /* calls before the bulkhead */
+    uint64_t cycle;  /* Current period of the rate limiter. */
+    uint64_t taken;  /* Permits used in that period, including those reserved from later periods. */
+    uint32_t inside; /* Attempts that hold a bulkhead slot. */
+    uint32_t retrying;     /* Calls that are past their first attempt. */
+    uint32_t timed;        /* Attempts that are in flight or waiting for a bulkhead slot. */
+    uint32_t tokens_gone;  /* Spent part of gRPC's 10 tokens, in thousandths of a token. */
+    struct row_list queue; /* Calls waiting for the bulkhead. */
     uint64_t second;
-    int64_t balance[BUDGET_SECONDS]; /* thousandths of a percent of a retry */
+    int64_t balance[BUDGET_SECONDS]; /* In thousandths of a percent of a retry. */
     uint64_t errors[GATE_ERRORS];
 };
 
@@ -56,25 +61,26 @@ static inline uint64_t cure_get(const struct world *world, uint32_t id,
     return parameter_get(world, id, mitigations_of(world, id)->first + (unsigned)which);
 }
 
-/* breaker.c.  Its timer's event has the gate in u32[1]. */
+/* breaker.c. The breaker's timer event carries the gate in u32[1]. */
 bool breaker_permits(struct world *world, uint32_t id, uint32_t gate);
 void breaker_record(struct world *world, uint32_t id, uint32_t gate, bool failed, uint64_t took_ns);
 void breaker_timer(struct world *world, uint32_t id, uint32_t gate);
 void breaker_changed(struct world *world, uint32_t id, uint32_t gate);
 void breaker_forget(struct world *world, uint32_t id, uint32_t gate);
 
-/* limits.c.  False: the call is refused, but only after its wait. */
+/* limits.c. limiter_reserve returns false if the call is rejected, which takes effect only after
+ * *wait_ns. */
 bool limiter_reserve(const struct world *world, uint32_t id, struct gate *gate, uint64_t *wait_ns);
 void budget_deposit(const struct world *world, uint32_t id, struct gate *gate);
 void budget_record(struct gate *gate, bool failed);
 bool budget_withdraw(const struct world *world, uint32_t id, struct gate *gate);
 
-/* calls.c: who waits before the bulkhead gets the places that are free. */
+/* calls.c. Assigns free bulkhead slots to the waiting calls. */
 void bulkhead_admit(struct world *world, uint32_t id, uint32_t gate);
 
-/* descriptions.c */
 void gate_log_error(struct world *world, uint32_t id, uint32_t gate, unsigned error);
-/* The bits of the refusals that a list of exceptions names; false: `word` is unknown. */
+/* Parses a list of exception names into one bit per enum refusal. Returns false if a name is
+ * unknown, and leaves that name in `word`. */
 bool exceptions_read(const char *list, uint64_t *bits, char *word, size_t room);
 
 #endif

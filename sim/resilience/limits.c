@@ -1,8 +1,11 @@
-/* The rate limiter (AtomicRateLimiter.java), and the retry budgets of Finagle, Envoy and gRPC. */
+/*
+ * Implements the rate limiter (AtomicRateLimiter.java) and the retry budgets of Finagle, Envoy and
+ * gRPC.
+ */
 #include "sim/resilience/mitigation_parameters.h"
 #include "sim/resilience/gate.h"
 
-#define FINAGLE_FREE  10 /* retries a second */
+#define FINAGLE_FREE  10 /* Retries per second that are always allowed. */
 #define ENVOY_PERCENT 20
 #define ENVOY_LEAST   3
 #define GRPC_TOKEN    1000u
@@ -20,7 +23,7 @@ bool limiter_reserve(const struct world *world, uint32_t id, struct gate *gate, 
     uint64_t passed = cycle - gate->cycle;
     gate->taken = passed > gate->taken / rules->limit ? 0 : gate->taken - passed * rules->limit;
     gate->cycle = cycle;
-    uint64_t ahead = gate->taken / rules->limit; /* periods until one has a permit left */
+    uint64_t ahead = gate->taken / rules->limit; /* Periods until a permit is available. */
     if (ahead != 0)
         *wait_ns = ahead * rules->period_ns - age_ns % rules->period_ns;
     if (*wait_ns > rules->limit_wait_ns) {
@@ -31,7 +34,7 @@ bool limiter_reserve(const struct world *world, uint32_t id, struct gate *gate, 
     return true;
 }
 
-/* This second's entry; what is older than BUDGET_SECONDS has expired. */
+/* Returns the entry for the current second, after expiring those older than BUDGET_SECONDS. */
 static int64_t *balance_now(const struct world *world, struct gate *gate)
 {
     uint64_t second = world->now_ns / SECOND_NS;

@@ -1,13 +1,16 @@
 /*
- * What a caller puts around its calls, by the rules of Resilience4j 2.3 and in Spring Boot's order:
- * Retry ( CircuitBreaker ( RateLimiter ( time-out ( Bulkhead ( call ))))).
+ * Resilience policies that a caller wraps around its calls. They follow the rules of Resilience4j
+ * 2.3, in Spring Boot's order:
+ * Retry ( CircuitBreaker ( RateLimiter ( timeout ( Bulkhead ( call ))))).
  *
- * Client, server and worker have `struct mitigations` at the start of their state (in `struct
- * pools`), and in it a gate for each target.  While mitigations_are_on, the owner hands each call
- * to mitigation_call, and at the end of each event does what mitigation_next says until that is
- * false; it sends, keeps the time-out, and tells mitigation_answered.  Nothing calls back, and
- * nothing moves but in mitigation_next: a paused process does not ask.  While they are off, it
- * sends by itself and counts `attempts`.
+ * Clients, servers and workers have a `struct mitigations` at the start of their state (in `struct
+ * pools`), with one gate per target. While mitigations_are_on, the owner passes each call to
+ * mitigation_call. At the end of each event, it calls mitigation_next and performs the returned
+ * step until the function returns false. The owner sends the request, enforces the timeout and
+ * reports the result to mitigation_attempt_ended.
+ *
+ * There are no callbacks, and calls advance only in mitigation_next, which a paused process does
+ * not call. While the policies are off, the owner sends directly and counts `attempts` itself.
  */
 #ifndef SIM_RESILIENCE_MITIGATION_H
 #define SIM_RESILIENCE_MITIGATION_H
@@ -17,7 +20,7 @@
 #include "sim/engine/trace.h"
 #include "sim/engine/world.h"
 
-/* The order of MITIGATION_PARAMETER_ROWS (mitigation_parameters.h). */
+/* In the same order as MITIGATION_PARAMETER_ROWS (mitigation_parameters.h). */
 enum mitigation_parameter {
     MITIGATION_BREAKER,
     MITIGATION_WINDOW_TYPE,
@@ -49,7 +52,7 @@ enum mitigation_parameter {
     MITIGATION_BREAKER_IGNORE,
     MITIGATION_PARAMETERS
 };
-/* The order of MITIGATION_RETRY_ROWS, and of a client's own rows. */
+/* In the same order as MITIGATION_RETRY_ROWS and as the client's own rows. */
 enum mitigation_retry_parameter {
     MITIGATION_RETRY,
     MITIGATION_RETRY_DELAY,
@@ -60,33 +63,34 @@ enum mitigation_retry_parameter {
 };
 
 enum breaker_state { BREAKER_CLOSED, BREAKER_HALF_OPEN, BREAKER_OPEN };
-#define BREAKER_STATES "closed|half_open|open" /* for a kind's metric_named */
+#define BREAKER_STATES "closed|half_open|open" /* For a kind's metric_named. */
 
-/* What the words of both spellings come to. */
+/* The effective settings, resolved from the Resilience4j names and the short names. */
 struct mitigation_rules {
-    uint64_t retries;                         /* UINT64_MAX: unlimited */
-    uint64_t delay_ns, multiplier, jitter;    /* thousandths, 0 none; thousandths of a percent */
-    uint64_t limit, period_ns, limit_wait_ns; /* limit 0: no rate limiter */
-    uint64_t concurrent;                      /* UINT64_MAX: no bulkhead */
-    uint64_t ignored;                         /* a bit for each enum refusal that is not retried */
-    uint64_t unrecorded;                      /* The same, for those that the breaker ignores. */
-    uint64_t backoff_max_ns, wait_max_ns;     /* Limits of a delay before and after its jitter. */
+    uint64_t retries; /* UINT64_MAX means unlimited. */
+    /* `multiplier` is in thousandths (0 for no backoff), and `jitter` is in thousandths of a
+     * percent. */
+    uint64_t delay_ns, multiplier, jitter;
+    uint64_t limit, period_ns, limit_wait_ns; /* A limit of 0 disables the rate limiter. */
+    uint64_t concurrent;                      /* UINT64_MAX disables the bulkhead. */
+    uint64_t ignored;    /* One bit for each enum refusal that is not retried. */
+    uint64_t unrecorded; /* One bit for each enum refusal that the breaker ignores. */
+    uint64_t backoff_max_ns, wait_max_ns; /* Limits of a delay before and after its jitter. */
 };
 
 struct mitigations {
     uint64_t attempts, opened, not_permitted, rate_limited, bulkhead_full, withheld;
-    uint64_t open_ns;   /* of breakers that are open no more */
-    uint64_t period_ns; /* the rate limiters count their periods from here */
+    uint64_t open_ns;   /* Total open time of breakers, excluding periods still in progress. */
+    uint64_t period_ns; /* Time from which the rate limiters count their periods. */
     struct mitigation_rules rules;
     struct stream jitter;
     struct vector gates, calls;
     struct vector failures;      /* Failed requests that no gate has counted (descriptions.c). */
-    struct row_list ready, free; /* of the calls */
+    struct row_list ready, free; /* Lists of entries in `calls`. */
     uint16_t first, first_retry;
     uint8_t event, on;
-    uint16_t status; /* Of the last HTTP response that was an error. */
-    uint32_t
-        overruled; /* a bit for each enum mitigation_parameter whose short word was set after it */
+    uint16_t status;    /* Status of the last HTTP error response. */
+    uint32_t overruled; /* Bit per enum mitigation_parameter that a later short setting overrode. */
     uint32_t unused;
 };
 
@@ -94,52 +98,54 @@ static inline struct mitigations *mitigations_of(const struct world *world, uint
 {
     return (struct mitigations *)component_state(world, id);
 }
-/* Some word asks for them.  A client's plain `retry=` does not: it retries by itself. */
+/* Returns whether a setting enables any policy. A client's plain `retry=` does not, because the
+ * client does those retries itself. */
 static inline bool mitigations_are_on(const struct world *world, uint32_t id)
 {
     return mitigations_of(world, id)->on != 0;
 }
 
-/* --- from the owner's `struct kind` ----------------------------------------------------------- */
+/* --- Called from the owner's `struct kind` ---------------------------------------------------- */
 
-/* Where its two groups of rows begin, and the number of the events that go to mitigations_event.
- * After pools_init, which clears this state. */
+/* `first` and `first_retry` are the indexes of the two groups of rows in the owner's parameter
+ * table, and `event` is the event that the owner forwards to mitigations_event. Call this after
+ * pools_init, which clears this state. */
 void mitigations_init(struct world *world, uint32_t id, unsigned first, unsigned first_retry,
                       unsigned event);
 bool mitigations_check(const struct world *world, const uint64_t *values, unsigned first,
                        struct error *error);
 void mitigations_start(struct world *world, uint32_t id);
-void mitigations_changed(struct world *world, uint32_t id,
-                         unsigned parameter); /* any of the owner's */
+/* `parameter` may be any of the owner's parameters. */
+void mitigations_changed(struct world *world, uint32_t id, unsigned parameter);
 void mitigations_event(struct world *world, uint32_t id, const struct event *event);
-void mitigations_gone(struct world *world,
-                      uint32_t id); /* all calls are forgotten, breakers closed */
+/* The process has exited, so this discards all calls and closes the breakers. */
+void mitigations_gone(struct world *world, uint32_t id);
 void mitigations_removed(struct world *world, uint32_t id);
 
-/* --- calls ------------------------------------------------------------------------------------ */
+/* --- Calls ------------------------------------------------------------------------------------ */
 
-/* The gate before the target of this name, made at first use; 0: the region is full. */
+/* Returns the gate for the named target, creating it on first use, or 0 if the region is full. */
 uint32_t mitigation_gate(struct world *world, uint32_t id, const char *name);
-/* A call with all its attempts, `tries` of which were made before; 0: the region is full. */
+/* Starts a call, which includes all of its attempts. `tries` attempts have already been made.
+ * Returns 0 if the region is full. */
 uint32_t mitigation_call(struct world *world, uint32_t id, uint32_t gate, uint64_t caller,
                          uint32_t tries);
-/* A single attempt that passes only the circuit breaker; 0: the region is full. */
+/* Starts a single attempt that passes only the circuit breaker. Returns 0 if the region is full. */
 uint32_t mitigation_call_breaker_only(struct world *world, uint32_t id, uint32_t gate,
                                       uint64_t caller);
 
 enum mitigation_step {
-    MITIGATION_TIMED, /* the time-out of an attempt begins; one of the next three follows */
-    MITIGATION_SEND,  /* the attempt goes out */
-    MITIGATION_AGAIN, /* it was refused here: its time-out is off, and there will be another attempt
-                       */
-    MITIGATION_FAILED, /* it was refused here for good: the call is no more */
+    MITIGATION_TIMED,  /* Start the attempt's timeout. One of the next three steps follows. */
+    MITIGATION_SEND,   /* Send the attempt. */
+    MITIGATION_AGAIN,  /* Rejected locally. Cancel the timeout; another attempt follows. */
+    MITIGATION_FAILED, /* Rejected locally with no retry. The call has been freed. */
 };
 struct cure_turn {
     uint64_t caller;
     uint32_t call;
-    uint32_t tries; /* with this one */
+    uint32_t tries; /* Including this attempt. */
     enum mitigation_step step;
-    enum refusal why; /* of the last two steps */
+    enum refusal why; /* Set for MITIGATION_AGAIN and MITIGATION_FAILED. */
 };
 bool mitigation_next(struct world *world, uint32_t id, struct cure_turn *turn);
 static inline bool mitigation_has_next(const struct world *world, uint32_t id)
@@ -148,31 +154,33 @@ static inline bool mitigation_has_next(const struct world *world, uint32_t id)
 }
 
 enum mitigation_end {
-    MITIGATION_OVER,     /* the call is no more */
-    MITIGATION_WITHHELD, /* the same, because the budget had no retry for it */
-    MITIGATION_RETRIED   /* mitigation_next will bring its next attempt */
+    MITIGATION_OVER,     /* The call has finished and been freed. */
+    MITIGATION_WITHHELD, /* The same, because the retry budget denied a retry. */
+    MITIGATION_RETRIED   /* mitigation_next will return the next attempt. */
 };
-/* An attempt has ended, at any time after MITIGATION_TIMED.  why: 0 well, or an enum refusal. */
+/* Reports the end of an attempt, at any time after MITIGATION_TIMED. `why` is 0 for success, or
+ * an enum refusal. */
 enum mitigation_end mitigation_answered(struct world *world, uint32_t id, uint32_t call,
                                         unsigned why);
-/* Its caller wants it no more, wherever it is; it counts as nothing. */
+/* Cancels a call in any phase, without recording a result. */
 void mitigation_drop(struct world *world, uint32_t id, uint32_t call);
 
-/* The wait after so many attempts. */
+/* Returns the delay before the retry that follows `tries` attempts. */
 uint64_t mitigation_retry_delay(const struct world *world, uint32_t id, struct stream *jitter,
                                 uint64_t tries);
 
-/* --- what people see -------------------------------------------------------------------------- */
+/* --- Reports and metrics ---------------------------------------------------------------------- */
 
-/* The answer of GET /actuator/circuitbreakers, with a newline: of the gates that were made. */
+/* Appends the response to GET /actuator/circuitbreakers and a newline. It lists only the gates
+ * that exist so far. */
 void mitigations_add_actuator(struct text *text, const struct world *world, uint32_t id);
-/* Rows of `report errors`: what its callers got in the end, from the target `only` (NULL: any).
- * `heading` comes before the first; false: there is none. */
+/* Appends the rows of `report errors`: the final errors of calls to the target `only`, or to any
+ * target if it is NULL. `heading` precedes the first row. Returns false if there are no rows. */
 bool mitigations_add_errors(struct text *text, const struct world *world, uint32_t id,
                             const char *only, const char *heading);
-/* Counts a request to `target` that failed for good, for `report errors`.  Its HTTP status is the
- * one last stored in `status`.  If it went through mitigation_call (`gated`), only a status is new.
- */
+/* Counts a request to `target` that finally failed, for `report errors`. Its HTTP status is the
+ * one last stored in `status`. If it went through mitigation_call (`gated`), the gate has
+ * already counted it, so only HTTP status errors are recorded here. */
 void mitigations_count_failure(struct world *world, uint32_t id, const char *target, unsigned why,
                                bool gated);
 

@@ -1,4 +1,6 @@
-/* The rows of the cures that client, server and worker share in their tables. */
+/*
+ * The resilience parameters and metrics that clients, servers and workers include in their tables.
+ */
 #ifndef SIM_RESILIENCE_MITIGATION_PARAMETERS_H
 #define SIM_RESILIENCE_MITIGATION_PARAMETERS_H
 
@@ -10,7 +12,7 @@
 #define MITIGATION_ALL        (100 * PERCENT_ONE)
 
 /* clang-format off */
-/* MITIGATION_PARAMETERS rows from the place `first` on. */
+/* Defines MITIGATION_PARAMETERS rows, starting at index `first`. */
 #define MITIGATION_PARAMETER_ROWS(first)                                                                 \
     [(first) + MITIGATION_BREAKER] = {"breaker", UNIT_BOOLEAN, 0, 1, "no", NULL, true,                   \
         "Wraps each attempt in a circuit breaker, which rejects calls immediately after too "      \
@@ -123,7 +125,7 @@
         "are still retried",                                                                       \
         "서킷 브레이커가 실패로도 성공으로도 집계하지 않지만 재시도는 하는 예외"}
 
-/* MITIGATION_RETRY_PARAMETERS rows of a server and of a worker; a client has its own. */
+/* Defines MITIGATION_RETRY_PARAMETERS rows for servers and workers. Clients have their own. */
 #define MITIGATION_RETRY_ROWS(first)                                                                     \
     [(first) + MITIGATION_RETRY] = {"retry", UNIT_COUNT, 0, 1000000000, "no", "no=0|unlimited=max", true, \
         "Maximum retries of a failed call", "실패한 호출의 최대 재시도 횟수"},                     \

@@ -1,11 +1,12 @@
 /*
- * From the settings to the rules.  Most have two spellings, Resilience4j's and a short one
- * (maxAttempts=3, retry=2).  Resilience4j's counts when it is given, until the short one is set.
+ * Resolves the resilience settings into `struct mitigation_rules`. Most settings have two names,
+ * Resilience4j's and a short one (maxAttempts=3, retry=2). Resilience4j's takes precedence if it is
+ * given, until the short one is changed later.
  */
 #include "sim/resilience/mitigation_parameters.h"
 #include "sim/resilience/gate.h"
 
-#define YES         UINT64_MAX /* of rate_limit and bulkhead: as the long words say */
+#define YES         UINT64_MAX /* rate_limit=yes or bulkhead=yes: use the Resilience4j settings. */
 #define JITTER_FULL UINT64_MAX
 #define WORD_BYTES  128
 _Static_assert(MITIGATION_PARAMETERS <= 32, "`overruled` has a bit for each");
@@ -30,8 +31,8 @@ static bool retry_is_given(const struct world *world, uint32_t id,
                                 mitigations_of(world, id)->first_retry + (unsigned)which);
 }
 
-/* Resilience4j applies a factor only with its switch, and a switch only with waitDuration.  A
- * factor without its switch works here too, because existing worlds rely on that. */
+/* Resilience4j applies a factor only with its enable flag, and the flag only with waitDuration.
+ * A factor without its flag works here too, because existing scenarios rely on that. */
 static bool factor_applies(const struct world *world, uint32_t id, enum mitigation_parameter factor,
                            enum mitigation_parameter enable)
 {
@@ -53,7 +54,7 @@ static void backoff_read(const struct world *world, uint32_t id, struct mitigati
     rules->jitter = varies
                         ? cure_get(world, id, MITIGATION_RANDOMIZED) * (MITIGATION_ALL / FACTOR_ONE)
                         : retry_get(world, id, MITIGATION_JITTER);
-    /* Resilience4j passes the maximum on only together with every factor that is in use. */
+    /* Resilience4j applies the maximum only if every factor in use is set explicitly. */
     bool limited = is_given(world, id, MITIGATION_MAX_WAIT) &&
                    cure_get(world, id, MITIGATION_MAX_WAIT) != 0 &&
                    (grows ? is_given(world, id, MITIGATION_MULTIPLIER) : doubles) &&
@@ -75,7 +76,7 @@ static uint64_t ignored_read(const struct world *world, uint32_t id,
     return bits;
 }
 
-/* True: a word of Resilience4j's Retry is given. */
+/* Returns true if any of Resilience4j's Retry settings is given. */
 static bool retry_read(const struct world *world, uint32_t id, struct mitigation_rules *rules)
 {
     bool any = false;
@@ -93,7 +94,8 @@ static bool retry_read(const struct world *world, uint32_t id, struct mitigation
     return any;
 }
 
-/* The period of a rate is a second, a minute or an hour: the first in which it is whole. */
+/* The period for a rate is a second, a minute or an hour: the first for which the rate is a
+ * whole number of calls. */
 static void limiter_read(const struct world *world, uint32_t id, struct mitigation_rules *rules)
 {
     uint64_t rate = cure_get(world, id, MITIGATION_RATE_LIMIT);
@@ -177,7 +179,7 @@ void mitigations_start(struct world *world, uint32_t id)
     periods_begin(world, id);
 }
 
-/* The long words that this one stands for. */
+/* Returns the bits of the Resilience4j settings that this short setting overrides. */
 static uint32_t overrules(const struct world *world, uint32_t id, unsigned parameter)
 {
     static const uint32_t of_retry[MITIGATION_RETRY_PARAMETERS] = {
@@ -189,7 +191,7 @@ static uint32_t overrules(const struct world *world, uint32_t id, unsigned param
     const struct mitigations *all = mitigations_of(world, id);
     if (parameter == all->first_retry + (unsigned)MITIGATION_BACKOFF &&
         retry_get(world, id, MITIGATION_BACKOFF) != 0)
-        return 0; /* exponential goes with any multiplier */
+        return 0; /* backoff=exponential works with any multiplier. */
     if (parameter - all->first_retry < MITIGATION_RETRY_PARAMETERS)
         return of_retry[parameter - all->first_retry];
     if (parameter - all->first == MITIGATION_RATE_LIMIT)
@@ -213,7 +215,8 @@ void mitigations_changed(struct world *world, uint32_t id, unsigned parameter)
     }
 }
 
-/* Full jitter: anything from nothing up to the delay; a share: up to so much less or more. */
+/* Full jitter picks a delay between 0 and `delay_ns`. A percentage varies it by up to that share
+ * in either direction. */
 static uint64_t delay_jittered(struct stream *jitter, uint64_t share, uint64_t delay_ns)
 {
     if (share == 0)

@@ -1,5 +1,5 @@
 /*
- * `lock ITEM in DATABASE` and its `unlock`, which must use the same connection.
+ * Executes `lock ITEM in DATABASE` and its `unlock`, which must use the same connection.
  *
  * A lock that lies within a transaction uses the transaction's connection, as a native query in a
  * @Transactional method does. Any other lock borrows a connection from the pool until its `unlock`,
@@ -10,7 +10,7 @@
 #include "sim/route/interpreter.h"
 #include "sim/sql/table.h"
 
-/* The words of the run's scratch space, and the values of its `phase`. */
+/* The indexes into the run's `scratch`, and the values of its `phase`. */
 enum { NAMED_KEY, NAMED_LEASE, NAMED_DEPTH };
 enum { NAMED_ACQUIRING, NAMED_SENT };
 

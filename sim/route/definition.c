@@ -1,4 +1,4 @@
-/* Definitions in the arena. */
+/* Stores reference-counted route definitions in the arena. */
 #include "sim/route/route.h"
 
 static size_t definition_bytes(const struct route_definition *definition)

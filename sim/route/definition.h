@@ -75,12 +75,13 @@ enum step_class {
 
 enum step_trait {
     TRAIT_RESULT = 1 << 0,    /* A line can assign the step's result to a variable. */
-    TRAIT_STATEMENT = 1 << 1, /* It is an SQL statement on a table. */
-    TRAIT_READS = 1 << 2,     /* It returns stored data without changing it. */
-    TRAIT_WRITES = 1 << 3,    /* It changes the data in a database, a store or a broker. */
-    TRAIT_DURATION = 1 << 4,  /* Its operand is a duration, which is kept in OPTION_TIME. */
-    TRAIT_ENDS_RUN = 1 << 5,  /* It ends the run with the outcome in `name`. */
-    TRAIT_OVERLOAD = 1 << 6   /* Another step owns its keyword, and the target tells them apart. */
+    TRAIT_STATEMENT = 1 << 1, /* The step is an SQL statement on a table. */
+    TRAIT_READS = 1 << 2,     /* The step returns stored data without changing it. */
+    TRAIT_WRITES = 1 << 3,    /* The step changes data in a database, Redis or a broker. */
+    TRAIT_DURATION = 1 << 4,  /* The operand is a duration, which is kept in OPTION_TIME. */
+    TRAIT_ENDS_RUN = 1 << 5,  /* The step ends the run with the outcome in `name`. */
+    /* The step shares its keyword with another step, and the target distinguishes them. */
+    TRAIT_OVERLOAD = 1 << 6
 };
 
 struct step_properties {
@@ -106,7 +107,7 @@ enum step_flag {
     STEP_FOR_SHARE = 1 << 3,
     STEP_SKIP_LOCKED = 1 << 4,
     STEP_NX = 1 << 5,
-    STEP_NO_KEY = 1 << 9,       /* It weakens STEP_FOR_UPDATE to FOR NO KEY UPDATE. */
+    STEP_NO_KEY = 1 << 9,       /* Weakens STEP_FOR_UPDATE to FOR NO KEY UPDATE. */
     STEP_IN_DATABASE = 1 << 10, /* The target of this `lock` or `unlock` is a database. */
     STEP_REFRESH = 1 << 11, /* The `select` is EntityManager.refresh, which replaces the entity. */
     /* The remaining flags have no syntax, and only the shorthand sets them. */
@@ -151,7 +152,7 @@ struct route_step {
     uint16_t flags;  /* enum step_flag */
     uint16_t given;  /* Bit i is set if option i was written. */
     uint16_t limit;  /* `limit N`, or 0 */
-    name_id name;    /* the table, the ITEM's word, or the outcome (NAME_OK for a bare `return`) */
+    name_id name;    /* the table, the ITEM's name, or the outcome (NAME_OK for a bare `return`) */
     name_id targets; /* REDIS, QUEUE or SERVER as it was written, such as "s1,s2,s3" */
     /* The table component, or the first of `targets`: read it with route_step_target.  A `begin`
      * has the table of its first statement, and an `unlock` has the targets of its `lock`. */
@@ -163,7 +164,7 @@ struct route_step {
     uint64_t options[STEP_OPTIONS];
 };
 
-/* What the interpreter measures at a line.  An edit keeps it for the lines that stay. */
+/* Statistics that the interpreter collects per line. An edit keeps them for unchanged lines. */
 struct route_line_stats {
     uint64_t passes, total_ns, iterations;
 };
@@ -171,20 +172,20 @@ struct route_line_stats {
 /* Whether a line belongs to an AFTER_COMMIT listener of the transaction before it. */
 enum route_listener {
     LISTENER_NONE,
-    LISTENER_IMPLIED, /* It is part of a `begin requires-new`, or a later line is in the listener.
-                       */
-    LISTENER_WRITTEN  /* It starts with `after-commit`. */
+    /* The line is part of a `begin requires-new`, or a later line is in the listener. */
+    LISTENER_IMPLIED,
+    LISTENER_WRITTEN /* The line starts with `after-commit`. */
 };
 
 struct route_line {
-    struct route_expression condition; /* of `if` */
-    struct route_term list;            /* of `for`; TERM_ABSENT without it */
+    struct route_expression condition; /* The condition of `if`. */
+    struct route_term list;            /* The list of `for`, or TERM_ABSENT. */
     uint8_t iterator;                  /* the index + 1 of the variable of `for`, or 0 */
     uint8_t variable;                  /* the index + 1 of the variable before `=`, or 0 */
     name_id catches;                   /* NAME_NONE without `catch` */
     ref text;            /* the line as it was written, or 0 if it is printed from its steps */
     uint32_t listener;   /* enum route_listener */
-    int32_t site_offset; /* line_identity.h */
+    int32_t site_offset; /* See line_identity.h. */
     struct route_step step, handler; /* `handler` is the step after `catch ERROR`. */
     struct route_line_stats stats;
 };
@@ -215,7 +216,7 @@ static inline ref route_definition_retain(struct world *world, ref definition)
     return definition;
 }
 
-/* The steps and handlers in order, for `index` below twice the number of lines. */
+/* Returns the steps and handlers in order. `index` must be below twice the number of lines. */
 static inline const struct route_step *definition_step(const struct route_definition *definition,
                                                        unsigned index)
 {
@@ -239,7 +240,7 @@ static inline uint64_t step_option(const struct route_step *step, enum step_opti
     return step_has(step, option) ? step->options[option] : otherwise;
 }
 
-/* Such a step is a Redis command directly after `for`. */
+/* A pipelined step is a Redis command directly after `for`. */
 static inline bool step_is_pipelined(const struct route_step *step)
 {
     return step_option(step, OPTION_PIPELINE, 0) != 0;
@@ -251,7 +252,8 @@ static inline void step_set_option(struct route_step *step, enum step_option opt
     step->options[option] = value;
 }
 
-/* A target that was removed may have been added again under its name.  Returns 0 if it was not. */
+/* Returns the step's target. If the target was removed, returns the component that now has its
+ * name, or 0 if there is none. */
 static inline uint32_t route_step_target(const struct world *world, const struct route_step *step)
 {
     const struct component *target = component_at(world, step->target);

@@ -1,4 +1,4 @@
-/* The lines of a draft, and the checks that concern more than one of them. */
+/* Manages the lines of a draft and performs the checks that span several lines. */
 #include "sim/route/draft.h"
 
 #include "sim/route/print.h"
@@ -76,7 +76,7 @@ bool draft_insert(struct draft *draft, unsigned at, const char *source, uint16_t
     return at > first || error_set(draft->error, LINE_COUNT, word, NULL);
 }
 
-/* --- transactions and locks --- */
+/* --- Transactions and locks ------------------------------------------------------------------- */
 
 /* The lines whose transaction or lock is open, in the order of opening. */
 struct open_lines {
@@ -183,7 +183,7 @@ static bool pair_lines(struct draft *draft)
     return true;
 }
 
-/* --- calls and outcomes --- */
+/* --- Calls and outcomes ----------------------------------------------------------------------- */
 
 static bool check_steps(struct draft *draft)
 {

@@ -11,9 +11,9 @@
 extern const struct error_code ROUTE_CALLS_ITSELF[1], NOT_A_ROUTE[1];
 
 struct draft_line {
-    char text[DRAFT_LINE_BYTES]; /* It is empty for a closing line that the check appended. */
+    char text[DRAFT_LINE_BYTES]; /* Empty for a closing line that the compiler appended. */
     uint16_t word, byte;         /* where the text starts in the command */
-    bool is_typed;               /* Otherwise the command lacks it, and errors point at `word`. */
+    bool is_typed; /* If false, the text is not in the command, and errors point at `word`. */
     uint8_t step_at, handler_at; /* offsets into the text */
     struct route_line_stats stats;
 };
@@ -26,15 +26,16 @@ struct draft {
     unsigned count;
     struct draft_line lines[ROUTE_LINES_MAX];
     struct route_definition definition;
-    /* The names that the world lacks, each ending with NUL.  They get the next ids, in order. */
+    /* Names not yet in the world's name table, each ending with NUL. They get the next ids, in
+     * order. */
     char names[ROUTE_LINES_MAX * DRAFT_LINE_BYTES];
 };
 
-/* Inserts the lines of `source`, which is the command's word `word`, before the line `at`. */
+/* Inserts the lines of `source`, which is argument `word` of the command, before the line `at`. */
 bool draft_insert(struct draft *draft, unsigned at, const char *source, uint16_t word);
 bool draft_parse(struct draft *draft);
 const char *draft_name(const struct draft *draft, name_id name);
-/* Places the error that has been set at an offset of a line.  Returns false. */
+/* Sets the position of the current error to an offset in a line. Returns false. */
 bool draft_fail(const struct draft *draft, unsigned line, size_t offset);
 
 /* Parses the lines, pairs transactions and locks, appends missing closing lines and checks calls.
@@ -42,7 +43,8 @@ bool draft_fail(const struct draft *draft, unsigned line, size_t offset);
 bool draft_compile(struct draft *draft);
 
 bool call_reaches(const struct world *world, const struct route_step *step, uint32_t route);
-/* Can the step's call end with this failure?  A call without a route may reach any route. */
+/* Returns whether the call can end with this failure. A call without a route may reach any
+ * route. */
 bool call_may_throw(const struct world *world, const struct route_step *call, name_id error);
 
 /* Returns the outcome's index in `outcomes`, or `outcome_count` if the route does not have it. */

@@ -1,4 +1,7 @@
-/* Which executor runs a step, and the executors of `call` and of the steps inside the process. */
+/*
+ * Selects the executor for each step, and implements the executors of `call` and of the steps that
+ * run inside the process.
+ */
 #include <assert.h>
 
 #include "sim/machine/machine.h"
@@ -69,7 +72,7 @@ static void local_timer(struct world *world, struct run *run, const struct route
     run_done(world, run, (struct sql_value){0});
 }
 
-/* --- call ------------------------------------------------------------------------------------- */
+/* --- The `call` step -------------------------------------------------------------------------- */
 
 struct call_request run_call_request(struct world *world, const struct run *run,
                                      const struct route_step *step)
@@ -122,7 +125,7 @@ static void http_result(struct world *world, struct run *run, const struct route
     }
 }
 
-/* --- dispatch --------------------------------------------------------------------------------- */
+/* --- Dispatch --------------------------------------------------------------------------------- */
 
 static const struct step_executor assign_executor = {.start = assign_start};
 static const struct step_executor return_executor = {.start = return_start};
@@ -172,7 +175,7 @@ const struct step_executor *run_written_executor(const struct route_step *step)
     case STEP_TYPES:
         break;
     }
-    assert(false); /* Only a step that was written can run. */
+    assert(false); /* Only a step that is present in the route can run. */
     return NULL;
 }
 #pragma GCC diagnostic pop

@@ -56,8 +56,8 @@ void hold_mark_run_as_retry(struct world *world, const struct held_run *held, ui
     run_at(world, held->process, held->index)->origin.request = request;
 }
 
-/* Only the databases know which statements wait. The statement of a called route counts as that of
- * its caller, whose request it has. */
+/* Only the databases know which statements are waiting. A statement of a called route is
+ * attributed to the caller, because both have the same request. */
 static bool run_is_waiting_for_row_lock(const struct world *world, const struct run *run)
 {
     bool is_calling = run_step(world, run)->type == STEP_CALL;

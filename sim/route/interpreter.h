@@ -1,4 +1,4 @@
-/* What the files of the interpreter share. */
+/* Declarations shared by the files of the route interpreter. */
 #ifndef SIM_ROUTE_INTERPRETER_H
 #define SIM_ROUTE_INTERPRETER_H
 
@@ -11,7 +11,7 @@
 /* A loop that repeats without any delay would stop the clock, so it waits at least this long. */
 #define RUN_REPEAT_MIN_NS (100 * US_NS)
 
-/* The first word of an event's payload.  The epoch and a run or a caller follow. */
+/* The first field of an event's payload. The epoch and a run or a caller follow. */
 enum run_event {
     RUN_EVENT_TIMER,
     RUN_EVENT_WORKED,
@@ -64,7 +64,8 @@ static inline uint64_t run_retry_delay(const struct route_step *step)
 
 void run_free(struct world *world, struct run *run);
 void run_count_retries(struct world *world, const struct run *run, uint64_t retries);
-void run_list_free(struct world *world, struct sql_value *value); /* It may be a number. */
+/* `value` may also be a number. */
+void run_list_free(struct world *world, struct sql_value *value);
 struct sql_expression run_expression(struct world *world, struct run *run,
                                      const struct route_expression *expression);
 /* Returns true if the run has reached a `break`, which delays it. */
@@ -75,7 +76,8 @@ bool run_start_handler(struct world *world, struct run *run);
 
 /* --- hold.c ----------------------------------------------------------------------------------- */
 
-bool run_is_in_step_mode(const struct world *world, const struct run *run); /* Its route is held. */
+/* Returns whether the run's route is held (hold.h). */
+bool run_is_in_step_mode(const struct world *world, const struct run *run);
 /* Delays the run and returns true, unless it has just been released. */
 bool run_hold_before_line(struct run *run);
 
@@ -87,7 +89,7 @@ static inline const struct step_executor *run_executor(const struct route_step *
 {
     return (step->flags & STEP_IMPLICIT) != 0 ? &shorthand_executor : run_written_executor(step);
 }
-/* The executor that a RUN_CALLER_REDIS or RUN_CALLER_QUEUE belongs to. */
+/* Returns the executor that owns a RUN_CALLER_REDIS or RUN_CALLER_QUEUE caller. */
 const struct step_executor *run_process_executor(uint32_t caller);
 
 /* --- lock.c ----------------------------------------------------------------------------------- */
@@ -102,19 +104,19 @@ void database_lock_receive(struct world *world, struct run *run, const struct ro
 /* --- sql.c, statement.c ----------------------------------------------------------------------- */
 
 enum session_state {
-    SESSION_ENDED, /* It has no connection.  A failed transaction may still be retried. */
-    SESSION_GATED, /* It waits in sim/resilience. */
+    SESSION_ENDED, /* No connection. A failed transaction may still be retried. */
+    SESSION_GATED, /* Waiting in sim/resilience. */
     SESSION_ACQUIRING,
-    SESSION_EMPTY, /* It has a connection, but BEGIN is only sent with the first statement. */
+    SESSION_EMPTY, /* Has a connection, but BEGIN is only sent with the first statement. */
     SESSION_OPEN,
-    SESSION_ABORTED, /* The database has rolled it back. */
-    SESSION_BROKEN   /* It has lost its connection before its `commit`. */
+    SESSION_ABORTED, /* Rolled back by the database. */
+    SESSION_BROKEN   /* The connection was lost before the `commit`. */
 };
 
 void run_lease_news(struct world *world, uint32_t id, const struct lease_news *news);
 /* Ends the innermost transaction's last attempt without a retry. */
 void run_session_close(struct world *world, struct run *run);
-/* Returns the connection that the listener of a committed transaction has held. */
+/* Releases the connection that the listener of a committed transaction has held. */
 void run_listener_end(struct world *world, struct run *run);
 /* Gives up the connection of an open transaction, whose `commit` will then fail. */
 void run_session_break(struct world *world, struct run *run, struct run_session *session);
@@ -138,7 +140,7 @@ struct sql_value run_statement_result(struct world *world, struct run *run,
 struct sql_value persistence_context_load(struct world *world, struct run *run,
                                           const struct route_step *step, int64_t key,
                                           struct sql_value row);
-/* The step has changed the row. */
+/* Updates the context after the step has changed the row. */
 void persistence_context_update(struct world *world, struct run *run, const struct route_step *step,
                                 int64_t key);
 /* The run must have a context. */

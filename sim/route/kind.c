@@ -1,4 +1,7 @@
-/* The kind `route`: its metrics, of which the outcomes have names that come from its lines. */
+/*
+ * Defines the component kind `route` and its metrics. The outcome metrics take their names from the
+ * route's lines.
+ */
 #include "sim/ledger/anomalies.h"
 #include "sim/route/draft.h"
 #include "sim/route/run.h"

@@ -7,7 +7,7 @@
 
 #include "sim/route/definition.h"
 
-/* Gives each line the site of the old line that it continues, or else a site that `old` lacks. */
+/* Gives each line the site of the matching old line, or else a site that `old` does not use. */
 void route_sites_inherit(const struct world *world, struct route_definition *definition,
                          const struct route_definition *old);
 

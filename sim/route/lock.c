@@ -1,4 +1,7 @@
-/* Queues of runs, the locks that a run holds, and `lock` within one process. */
+/*
+ * Implements wait queues of runs, tracks the locks that a run holds, and executes `lock` within one
+ * process.
+ */
 #include <assert.h>
 #include <string.h>
 
@@ -7,7 +10,7 @@
 #define BUCKETS_MIN 64u
 
 struct waiters {
-    uint32_t next;    /* In its hash bucket. */
+    uint32_t next;    /* Next queue in the hash bucket. */
     uint32_t process; /* 0 for QUEUE_HOLDERS, which all processes share. */
     struct run_item item;
     struct row_list places;
@@ -19,7 +22,7 @@ struct place {
     uint32_t process, run;
 };
 
-/* --- queues ----------------------------------------------------------------------------------- */
+/* --- Queues ----------------------------------------------------------------------------------- */
 
 static struct waiters *queue_at(const struct world *world, uint32_t queue)
 {
@@ -126,7 +129,7 @@ void run_queues_forget(struct world *world, uint32_t id)
             run_queue_leave(world, id, place);
 }
 
-/* --- held locks ------------------------------------------------------------------------------- */
+/* --- Held locks ------------------------------------------------------------------------------- */
 
 struct run_lock *run_lock_acquired(struct world *world, struct run *run, struct run_item item,
                                    uint32_t number, uint32_t store)
@@ -174,9 +177,10 @@ struct run_lock run_lock_released(struct world *world, struct run *run,
     return lock;
 }
 
-/* --- lock and unlock -------------------------------------------------------------------------- */
+/* --- The `lock` and `unlock` steps ------------------------------------------------------------ */
 
-/* The first run in a QUEUE_LOCAL_LOCK holds the lock.  A waiter keeps its place in scratch[0]. */
+/* The first run in a QUEUE_LOCAL_LOCK holds the lock. A waiter keeps its queue entry in
+ * scratch[0]. */
 static void local_grant(struct world *world, struct run *run, struct run_item item)
 {
     run_lock_acquired(world, run, item, 0, 0)->place = (uint32_t)run->scratch[0];
@@ -223,7 +227,8 @@ static void local_unlock(struct world *world, struct run *run, const struct rout
 static void lock_start(struct world *world, struct run *run, const struct route_step *step)
 {
     if (step->type == STEP_UNLOCK && lock_of(run, step) == NULL)
-        run_done(world, run, (struct sql_value){0}); /* Its `lock` was skipped or has failed. */
+        /* The matching `lock` was skipped or failed. */
+        run_done(world, run, (struct sql_value){0});
     else if ((step->flags & STEP_IN_DATABASE) != 0)
         database_lock_executor.start(world, run, step);
     else if (step->targets != NAME_NONE)

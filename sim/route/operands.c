@@ -1,4 +1,4 @@
-/* The operands of steps: terms, variables, components, items and outcomes. */
+/* Parses the operands of steps: terms, variables, components, items and outcomes. */
 #include "sim/engine/ascii.h"
 #include "sim/engine/need.h"
 #include "sim/kafka/broker.h"
@@ -189,7 +189,7 @@ static enum term_type term_named(const char *word)
     return TERM_ABSENT;
 }
 
-/* --- terms and variables --- */
+/* --- Terms and variables ---------------------------------------------------------------------- */
 
 bool parse_number(struct parser *p, const char *word, const char *digits, int64_t min, int64_t max,
                   int64_t *number)
@@ -378,9 +378,9 @@ bool parser_assign(struct parser *p, const char *word, enum shape shape,
     return parse_name(p, word, &definition->variables[i]);
 }
 
-/* --- components and items --- */
+/* --- Components and items --------------------------------------------------------------------- */
 
-/* Does the component fit a step that needs `wanted`, alone or as one of a list? */
+/* Returns whether the component is valid for a step that needs `wanted`, alone or in a list. */
 static bool target_fits(const struct world *world, uint32_t id, enum kind_id wanted, bool in_list)
 {
     unsigned kind = component_at(world, id)->kind;

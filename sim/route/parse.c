@@ -1,4 +1,4 @@
-/* The parser of routes: lines of text become steps. */
+/* Parses the lines of a route into steps. */
 #include "sim/engine/need.h"
 #include "sim/net/slot_map.h"
 #include "sim/route/parser.h"
@@ -68,7 +68,7 @@ ROUTE_ERROR(LISTENER_JOINS,
             "a listener cannot join the committed transaction; write `{0} requires-new`",
             "리스너는 이미 커밋된 트랜잭션에 참여할 수 없습니다. `{0} requires-new`로 쓰세요");
 
-/* --- steps --- */
+/* --- Steps ------------------------------------------------------------------------------------ */
 
 static bool parse_no_key(struct parser *p, struct route_step *step)
 {
@@ -219,7 +219,7 @@ static bool parse_operands(struct parser *p, struct route_step *step)
         return parse_outcome(p, step);
     case STEP_COMMIT:
     case STEP_ABSENT:
-    case STEP_ASSIGN: /* It has no keyword, so parse_assignment reads it. */
+    case STEP_ASSIGN: /* An assignment has no keyword, so parse_assignment reads it. */
     case STEP_TYPES:
         break;
     }
@@ -306,7 +306,7 @@ static bool parse_step(struct parser *p, const char *after, struct route_step *s
     }
 }
 
-/* --- lines --- */
+/* --- Lines ------------------------------------------------------------------------------------ */
 
 static bool parse_assignment(struct parser *p, const char *after, struct route_line *line)
 {
@@ -384,7 +384,7 @@ static bool parse_line(struct parser *p, struct route_line *line)
            (p->next == p->count || parser_unexpected(p));
 }
 
-/* A listener reaches from the outermost `commit` to its last line.  Outside a transaction,
+/* A listener extends from the outermost `commit` to its last line. Outside a transaction,
  * `requires-new` would mean nothing unless it is in a listener, so it needs no `after-commit`. */
 static bool mark_listeners(struct draft *draft)
 {

@@ -1,4 +1,7 @@
-/* The state of the parser, and its operands (operands.c).  A false result has set the error. */
+/*
+ * The state of the route parser, and the functions that parse operands (operands.c). A function
+ * that fails sets the error and returns false.
+ */
 #ifndef SIM_ROUTE_PARSER_H
 #define SIM_ROUTE_PARSER_H
 
@@ -18,7 +21,7 @@ struct parser {
     unsigned line;
     enum shape shapes[ROUTE_VARIABLES_MAX]; /* ANY_SHAPE as long as only nil is assigned */
     const char *usage;
-    bool expects_comparison;     /* The line has failed where a condition needs its operator. */
+    bool expects_comparison;     /* Parsing failed where a condition needs its operator. */
     char text[DRAFT_LINE_BYTES]; /* the line, with a NUL after each word */
     const char *words[DRAFT_LINE_BYTES / 2];
     unsigned count, next;
@@ -51,7 +54,7 @@ extern const struct error_code ROUTE_NOT_SQL[1], ROUTE_UNASSIGNED[1], ROUTE_NO_A
 
 /* Splits the current line into words, and starts at the first. */
 void parser_split(struct parser *p);
-/* Replaces the error of the current line if a habit from another language explains it. */
+/* Replaces the error of the current line with a hint if the line uses another language's syntax. */
 void parser_explain(struct parser *p);
 /* `at` points into the line's text. */
 bool parser_place_error(const struct parser *p, const char *at);

@@ -1,9 +1,9 @@
 /*
- * The entities that a request has loaded under open-in-view, which is Hibernate's first-level
+ * Tracks the entities that a request has loaded under open-in-view. This is Hibernate's first-level
  * cache.
  *
  * A query for a row that is already loaded still runs and takes its lock, but it returns the old
- * entity.  A rollback clears the context, as JpaTransactionManager.doRollback does.
+ * entity. A rollback clears the context, as JpaTransactionManager.doRollback does.
  */
 #include "sim/route/interpreter.h"
 
@@ -79,8 +79,8 @@ struct sql_value persistence_context_load(struct world *world, struct run *run,
             add_entity(world, run, (struct entity){step->name, key, row});
         return row;
     }
-    /* If the values agree, the entity is as good as the row, and counts as read from its version.
-     */
+    /* If the values are equal, the entity is equivalent to the row and counts as read from that
+     * version. */
     if ((step->flags & STEP_REFRESH) != 0 || entity->value.number == row.number)
         entity->value = row;
     return entity->value;

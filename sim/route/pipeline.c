@@ -1,4 +1,4 @@
-/* A Redis step with `pipeline=yes`, which runs all iterations of its `for` as one call. */
+/* Executes a Redis step with `pipeline=yes`, which runs all iterations of its `for` as one call. */
 #include "sim/outbound/pipeline.h"
 
 #include "sim/outbound/target.h"
@@ -13,7 +13,7 @@ void redis_pipeline_start(struct world *world, struct run *run, const struct rou
     const uint32_t count = (uint32_t)list.number;
     struct call_request request = run_call_request(world, run, step);
     if (request.target == 0)
-        return; /* The region is full, so the world stops. */
+        return; /* The region is full, so the simulation stops. */
     /* The parser rejects a cluster, but the target may have been replaced by one since then. */
     if (call_target_at(world, run->process, request.target)->settings.lookup == LOOKUP_CLUSTER) {
         run->origin.iteration = (uint16_t)(count - 1);

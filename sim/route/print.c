@@ -1,4 +1,4 @@
-/* Routes as text, and how text identifies one of their lines. */
+/* Prints routes as text, and finds the line that a selector refers to. */
 #include "sim/route/print.h"
 
 #include "sim/route/syntax.h"

@@ -1,27 +1,31 @@
-/* Routes as text that the parser accepts again, and their brackets for screens. */
+/*
+ * Prints routes as text that the parser accepts, and computes the brackets that screens draw around
+ * transactions and locks.
+ */
 #ifndef SIM_ROUTE_PRINT_H
 #define SIM_ROUTE_PRINT_H
 
 #include "sim/route/definition.h"
 
-#define ROUTE_LINE_BYTES 1024 /* holds any printed line */
+#define ROUTE_LINE_BYTES 1024 /* Large enough for any printed line. */
 
 void route_print_line(struct text *text, const struct world *world,
                       const struct route_definition *definition, unsigned line);
-/* Only the step, without `if`, `for`, `NAME =` and `catch`. */
+/* Prints only the step, without `if`, `for`, `NAME =` and `catch`. */
 void route_print_step(struct text *text, const struct world *world,
                       const struct route_definition *definition, const struct route_step *step);
-/* Only the step's KEY or the term of its ITEM, which is nothing if it has neither. */
+/* Prints the step's KEY or the term of its ITEM, or nothing if it has neither. */
 void route_print_key(struct text *text, const struct world *world,
                      const struct route_definition *definition, const struct route_step *step);
-/* All lines with `separator` between them; "; " gives the one-line form. */
+/* Prints all lines with `separator` between them. "; " gives the one-line form. */
 void route_print(struct text *text, const struct world *world,
                  const struct route_definition *definition, const char *separator);
 
 /* Returns how many lines, or their steps, start with these words, and stores the last of them. */
 unsigned route_match_lines(const struct world *world, const struct route_definition *definition,
                            const char *words, unsigned *line);
-/* The shortest argument by which `edit` and `break` identify a line: unlock, "insert outbox", 3. */
+/* Prints the shortest argument that identifies a line to `edit` and `break`, such as unlock,
+ * "insert outbox" or 3. */
 void route_print_selector(struct text *text, const struct world *world,
                           const struct route_definition *definition, unsigned line);
 

@@ -1,4 +1,7 @@
-/* The runs of a process: their events and timers, the schedule, `break`, and the process's end. */
+/*
+ * Manages the runs of a process: their events and timers, the scheduled route, `break`, and cleanup
+ * when the process exits.
+ */
 #include <string.h>
 
 #include "sim/engine/hot.h"
@@ -27,9 +30,9 @@ static event_id post(struct world *world, uint32_t id, uint64_t delay_ns, enum r
     return world_after(world, delay_ns, id, (uint8_t)all->event, &payload);
 }
 
-/* --- timers ----------------------------------------------------------------------------------- */
+/* --- Timers ----------------------------------------------------------------------------------- */
 
-/* A timer that has fired leaves its run among the ready ones until runs_next handles it. */
+/* A timer that has fired leaves its run in the ready list until runs_next handles it. */
 void run_timer_stop(struct world *world, struct run *run)
 {
     world_cancel_timer(world, &run->timer);
@@ -66,7 +69,7 @@ void runs_event(struct world *world, uint32_t id, const struct event *event)
         *due = event->payload;
 }
 
-/* --- break ------------------------------------------------------------------------------------ */
+/* --- The `break` command ---------------------------------------------------------------------- */
 
 bool run_breaks(struct world *world, struct run *run)
 {
@@ -109,7 +112,7 @@ void route_break_event(struct world *world, uint32_t id, const struct event *eve
     }
 }
 
-/* --- the schedule and the pools --------------------------------------------------------------- */
+/* --- The schedule and the pools --------------------------------------------------------------- */
 
 static void schedule_arm(struct world *world, uint32_t id)
 {
@@ -202,7 +205,7 @@ void runs_world_changed(struct world *world)
         post(world, *process_at(world, i), 0, RUN_EVENT_POOLS, 0, 0);
 }
 
-/* --- work ------------------------------------------------------------------------------------- */
+/* --- Processing pending work ------------------------------------------------------------------ */
 
 COLD static void written_result(struct world *world, struct run *run,
                                 const struct call_result *result)
@@ -262,7 +265,7 @@ static uint32_t take_first_ready(struct runs *all)
     return tag;
 }
 
-/* Answers come before timers, because a process that resumes reads what has arrived meanwhile. */
+/* Responses come before timers, because a process that resumes first reads what has arrived. */
 COLD static uint32_t next_of_any(struct world *world, uint32_t id)
 {
     const struct runs *all = runs_of(world, id);

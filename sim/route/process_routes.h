@@ -1,4 +1,4 @@
-/* The routes that a server or worker runs, and the components that their steps lead to. */
+/* Finds the routes that a server or worker runs, and the components that their steps call. */
 #ifndef SIM_ROUTE_PROCESS_ROUTES_H
 #define SIM_ROUTE_PROCESS_ROUTES_H
 
@@ -11,10 +11,10 @@ uint32_t routes_served(const struct world *world, uint32_t id, uint32_t routes[R
 
 #define ROUTE_TARGETS_MAX 64u
 
-/* Where the steps of those routes go.  Each target appears once. */
+/* The targets of those routes' steps. Each target appears once. */
 struct route_targets {
     uint32_t count;
-    bool writes; /* A step changes data in a database, a store or a queue. */
+    bool writes; /* A step changes data in a database, Redis or a queue. */
     struct route_target {
         const char *names;
         bool optional; /* Every step that uses it catches all errors. */
@@ -22,7 +22,8 @@ struct route_targets {
 };
 void route_targets_of(const struct world *world, uint32_t id, struct route_targets *targets);
 
-/* For the kind's `leads_to`.  Returns component *i, or 0 after subtracting their number from it. */
+/* Implements the kind's `leads_to`. Returns the target component with index *i. If there are too
+ * few, subtracts their number from *i and returns 0. */
 uint32_t routes_lead_to(const struct world *world, uint32_t id, uint32_t *i);
 void routes_depend(const struct world *world, uint32_t id, struct dependencies *on);
 

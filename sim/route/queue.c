@@ -1,8 +1,8 @@
 /*
- * The `publish` step.  sim/outbound applies the timeout and the mitigations, and each attempt is
- * one message with a write number of its own.
+ * Executes the `publish` step. sim/outbound applies the timeout and the mitigations, and each
+ * attempt is one message with a write number of its own.
  *
- * With Kafka, `confirms=yes timeout=D` is send().get(D).  That timeout starts only when send() has
+ * With Kafka, `confirms=yes timeout=D` is send().get(D). That timeout starts only when send() has
  * returned, so the run's own timer applies it.
  */
 #include "sim/route/queue.h"
@@ -15,13 +15,13 @@
 #include "sim/route/run_state.h"
 #include "sim/sql/table_events.h"
 
-/* The uses of run->scratch. */
+/* The indexes into run->scratch. */
 enum { CALL, PUBLICATION, KEY };
 
 struct publishing {
     struct publishers publishers;
-    uint64_t timer_ns;                   /* When the one timer that counts fires, or 0. */
-    int32_t max_block_row, delivery_row; /* The process's parameters, or -1 if it lacks one. */
+    uint64_t timer_ns; /* When the current timer fires, or 0. Older timers are ignored. */
+    int32_t max_block_row, delivery_row; /* Indexes of the process's parameters, or -1 if absent. */
 };
 
 static struct publishing *publishing_of(const struct world *world, uint32_t id)
@@ -63,7 +63,7 @@ static void step_end(struct world *world, struct run *run, unsigned why)
         run_done(world, run, (struct sql_value){0});
 }
 
-/* Passes ended publications to their runs, and sets the timer. */
+/* Passes finished publications to their runs, and sets the timer. */
 static void publishing_settle(struct world *world, uint32_t id)
 {
     struct publishing *state = publishing_of(world, id);

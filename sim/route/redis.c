@@ -1,4 +1,4 @@
-/* The steps that send one Redis command, with `sync=yes` and the detection of stale reads. */
+/* Executes the steps that send one Redis command, including `sync=yes` and stale read detection. */
 #include "sim/route/redis.h"
 
 #include <string.h>
@@ -9,10 +9,11 @@
 #include "sim/redis/versions.h"
 #include "sim/sql/table.h"
 
-/* The indexes of run->scratch.  The value is that of a `set`, or the row's when a `get` began. */
+/* The indexes into run->scratch. SCRATCH_VALUE is the value of a `set`, or the row's value when
+ * a `get` began. */
 enum { SCRATCH_KEY, SCRATCH_VALUE, SCRATCH_TABLE, SCRATCH_PLACE };
 
-/* A key whose miss one run is loading.  That run is the first in the key's QUEUE_FLIGHT. */
+/* A key that one run is loading after a cache miss. That run is first in the key's QUEUE_FLIGHT. */
 struct flight {
     uint32_t next; /* The run's flights form a list from run->flight. */
     uint32_t place;
@@ -53,7 +54,7 @@ static struct run_item current_item(const struct run *run, const struct route_st
                              step->key.type != TERM_ABSENT, QUEUE_FLIGHT};
 }
 
-/* --- stale reads ------------------------------------------------------------------------------ */
+/* --- Stale reads ------------------------------------------------------------------------------ */
 
 static void report_stale_read(struct world *world, struct origin at, struct anomaly anomaly,
                               const struct key_version *version, struct table_change change)
@@ -235,7 +236,7 @@ static void redis_timer(struct world *world, struct run *run, const struct route
     run_fail(world, run, REFUSED_TIMED_OUT, NAME_NONE);
 }
 
-/* --- commands --------------------------------------------------------------------------------- */
+/* --- Commands --------------------------------------------------------------------------------- */
 
 static uint64_t draw_ttl_ms(struct world *world, const struct run *run,
                             const struct route_step *step)

@@ -1,16 +1,19 @@
-/* What the executors of Redis commands (redis.c), Redis locks (redis_lock.c) and `cache=` share. */
+/*
+ * Declarations shared by the executors of Redis commands (redis.c), Redis locks (redis_lock.c) and
+ * `cache=`.
+ */
 #ifndef SIM_ROUTE_REDIS_H
 #define SIM_ROUTE_REDIS_H
 
 #include "sim/net/resp_step.h"
 #include "sim/route/run_state.h"
 
-/* The state of a process, at runs->redis. */
+/* The Redis state of a process, at runs->redis. redis_client_of allocates it at first use, and
+ * returns NULL if the region is full. */
 struct redis_client {
     struct rows flights;         /* The keys that runs are loading for `get sync=yes`. */
     struct vector subscriptions; /* The connections on which releases of locks arrive. */
 };
-/* Allocates the state at first use.  Returns NULL if the region is full. */
 /* If the operand came from the cached TABLE:KEY of this row, it becomes that version of the row. */
 void redis_trace_to_row(struct world *world, uint32_t table, int64_t key,
                         struct sql_value *operand);
@@ -31,12 +34,12 @@ static inline uint64_t redis_round_up_ms(uint64_t duration_ns)
     return duration_ns == 0 ? 1 : (duration_ns - 1) / MS_NS + 1;
 }
 
-/* The work of locks that outlives a step: the watchdog and the subscriptions. */
+/* Handles the lock work that outlives a step: the watchdog and the subscriptions. */
 void redis_lock_process_result(struct world *world, uint32_t id, const struct call_result *result);
 void redis_lock_process_timer(struct world *world, uint32_t id, uint32_t caller, uint64_t data);
 
-/* For `cache=`, a fill names the row that it stores, and a hit is counted if that row was replaced
- * before the step began. */
+/* For `cache=`, a fill is tagged with the row that it stores, and a hit counts as a stale read
+ * if that row was replaced before the step began. */
 void redis_tag_cached_row(struct world *world, struct message *set, struct resp_cached_row row);
 void redis_check_cached_row(struct world *world, uint32_t id, struct origin at, uint64_t began_ns,
                             uint64_t key, const struct call_result *hit);

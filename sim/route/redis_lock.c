@@ -1,9 +1,9 @@
 /*
- * `lock ITEM in REDIS` and its `unlock`, after Redisson's RLock (TRUTH races.redisson.lease,
- * races.redisson.wait, races.redisson.unlock).
+ * Executes `lock ITEM in REDIS` and its `unlock`, modeled on Redisson's RLock (TRUTH
+ * races.redisson.lease, races.redisson.wait, races.redisson.unlock).
  *
- * A waiter sleeps until a release is published or the holder's lease ends, and then tries again.
- * Nothing tells a holder that it has lost the lock.
+ * A waiter sleeps until a release is published or the holder's lease ends, and then tries again. A
+ * holder is not notified when it loses the lock.
  */
 #include "sim/route/redis_lock.h"
 
@@ -27,7 +27,8 @@ static struct run_item item_of(const struct run *run, const struct route_step *s
                              QUEUE_REDIS_LOCK};
 }
 
-/* Only attempts pass the mitigations, because a rejected release would leave the lock behind. */
+/* Only lock attempts go through the mitigations, because a rejected release would leave the lock
+ * behind. */
 static struct call_request lock_request(struct world *world, const struct run *run,
                                         const struct route_step *step, struct run_item item,
                                         enum resp_operation operation, uint32_t serial)
@@ -60,7 +61,7 @@ void redis_lock_send(struct world *world, struct run *run, const struct route_st
     call_start(world, run->process, &request);
 }
 
-/* --- wake-ups --------------------------------------------------------------------------------- */
+/* --- Wake-ups --------------------------------------------------------------------------------- */
 
 static void wake(struct world *world, struct run *run)
 {
@@ -108,8 +109,8 @@ struct lock_subscription *redis_lock_subscription(struct world *world, uint32_t 
     return subscription;
 }
 
-/* A connection to a lost master stays open in silence, so a quiet one is replaced: soon if it is
- * `suspect`, and otherwise when Redisson's PING would have tested it. */
+/* A connection to a lost master stays open without traffic, so an idle connection is replaced:
+ * soon if it is `suspect`, and otherwise when Redisson's PING would have tested it. */
 static void subscribe(struct world *world, uint32_t id, uint32_t target, bool suspect)
 {
     struct lock_subscription *subscription = redis_lock_subscription(world, id, target);
@@ -184,7 +185,7 @@ static void subscription_result(struct world *world, uint32_t id, uint32_t targe
         wake(world, run);
 }
 
-/* --- the watchdog ----------------------------------------------------------------------------- */
+/* --- The watchdog ----------------------------------------------------------------------------- */
 
 /* Returns NULL if the run has released the lock or has ended. */
 static struct run_lock *held_lock(struct world *world, uint32_t id, uint32_t index, uint32_t serial)
@@ -230,7 +231,7 @@ void redis_lock_process_result(struct world *world, uint32_t id, const struct ca
     }
 }
 
-/* --- the steps -------------------------------------------------------------------------------- */
+/* --- The steps -------------------------------------------------------------------------------- */
 
 /* The run queues before its attempt, because a release can arrive before the reply does. */
 static void start_waiting(struct world *world, struct run *run, const struct route_step *step)

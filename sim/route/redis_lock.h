@@ -1,4 +1,7 @@
-/* What a Redis lock (redis_lock.c) shares with its wait for replicas (redis_lock_wait.c). */
+/*
+ * Declarations shared by the Redis lock (redis_lock.c) and its wait for replicas
+ * (redis_lock_wait.c).
+ */
 #ifndef SIM_ROUTE_REDIS_LOCK_H
 #define SIM_ROUTE_REDIS_LOCK_H
 
@@ -22,14 +25,14 @@ enum lock_phase {
 struct acquisition {
     int64_t key;
     uint64_t deadline_ns;
-    uint32_t handle; /* It is unique in the world, and is the lower half of the token. */
-    uint32_t place;  /* In QUEUE_REDIS_LOCK, or 0 if releases do not wake the run. */
+    uint32_t handle; /* Unique within the simulation. It is the lower half of the token. */
+    uint32_t place;  /* Entry in QUEUE_REDIS_LOCK, or 0 if releases do not wake the run. */
     uint32_t store;
     uint16_t target;
     uint8_t awaited;     /* The replicas that the last WAIT asked for. */
-    uint8_t retries : 7; /* After attempts that no replica has confirmed. */
-    uint8_t
-        is_given_back : 1; /* The replicas are asked to confirm the release of such an attempt. */
+    uint8_t retries : 7; /* Retries after attempts that no replica confirmed. */
+    /* The replicas are being asked to confirm the release of such an attempt. */
+    uint8_t is_given_back : 1;
 };
 _Static_assert(sizeof(struct acquisition) == sizeof((struct run *)0)->scratch, "it fits");
 
@@ -66,7 +69,7 @@ void redis_lock_acquired(struct world *world, struct run *run, const struct rout
 
 /* The master has granted or released the lock.  The step ends once `replicas=` is satisfied. */
 void redis_lock_confirm(struct world *world, struct run *run, const struct route_step *step);
-/* Takes the results of the phases from LOCK_COUNTING_REPLICAS on. */
+/* Handles the results of the phases from LOCK_COUNTING_REPLICAS on. */
 void redis_lock_confirm_result(struct world *world, struct run *run, const struct route_step *step,
                                const struct call_result *result);
 

@@ -1,7 +1,7 @@
 /*
- * The `replicas=` of a Redis lock.
+ * Implements the `replicas=` option of a Redis lock.
  *
- * A number is a plain WAIT, which that many replicas must confirm.  `connected` is Redisson's rule
+ * A number is a plain WAIT, which that many replicas must confirm. `connected` is Redisson's rule
  * (TRUTH redisson.failover, redisson.unconfirmed, redisson.replica-returns): it waits for as many
  * replicas as INFO last reported, also after a release, and fails only if none of them confirms.
  */
@@ -111,7 +111,7 @@ void redis_lock_confirm_result(struct world *world, struct run *run, const struc
 {
     const struct acquisition acquisition = acquisition_of(run);
     bool is_connected = replicas_option(world, run, step) == REPLICAS_CONNECTED;
-    /* After a failover, the new master's replicas say nothing about the lock. */
+    /* After a failover, a reply from the new master does not show that the lock was replicated. */
     bool answered = result->why == 0 && result->to == acquisition.store;
     if (is_connected && result->why != 0 && step->type == STEP_LOCK && !acquisition.is_given_back) {
         run_fail(world, run, result->why, NAME_NONE); /* The lock stays until its lease ends. */

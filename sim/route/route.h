@@ -5,7 +5,7 @@
 #include "sim/engine/histogram.h"
 #include "sim/route/definition.h"
 
-#define ROUTE_OUTCOMES_MAX 64u /* names of its own, over all edits */
+#define ROUTE_OUTCOMES_MAX 64u /* Custom outcome names, counted over all edits. */
 #define BALANCER_HOPS_MAX  4u  /* Balancers may form a cycle. */
 
 enum route_fault {
@@ -13,10 +13,11 @@ enum route_fault {
     ROUTE_FAULT_KILL,
     ROUTE_FAULT_PAUSE,
     ROUTE_FAULT_SLEEP,
-    ROUTE_FAULT_HOLD /* It stays, and applies to every line (hold.h). */
+    ROUTE_FAULT_HOLD /* Does not expire, and applies to every line (hold.h). */
 };
 
-/* The interpreter fires it for a run of the current definition, and then zeroes it. */
+/* A pending `break`. The interpreter fires it for a run of the current definition, and then
+ * zeroes it. */
 struct route_break {
     uint32_t fault;       /* enum route_fault */
     uint32_t line;        /* from 0 */
@@ -49,7 +50,8 @@ static inline struct route *route_of(const struct world *world, uint32_t id)
 void route_count_run(struct world *world, uint32_t id, name_id outcome, bool failed,
                      uint64_t latency_ns);
 
-/* Returns the route that the command's word names, or 0 with the error. */
+/* Returns the route that argument `word` of the command names. Otherwise sets the error and
+ * returns 0. */
 uint32_t need_route(struct world *world, const struct command *command, uint16_t word,
                     struct error *error);
 /* Gives each route a metric for every name that the routes which it calls can throw. */

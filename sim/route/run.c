@@ -1,6 +1,6 @@
 /*
- * The interpreter: the order of lines, `if`, `for`, `catch`, cleanup and the retry of transactions.
- * Steps that take no time run in one loop, without an event.
+ * The core of the route interpreter: the order of lines, `if`, `for`, `catch`, cleanup and
+ * transaction retries. Steps that take no time run in one loop, without an event.
  */
 #include <string.h>
 
@@ -8,7 +8,7 @@
 #include "sim/ledger/ledger.h"
 #include "sim/route/interpreter.h"
 
-/* --- a run's life ----------------------------------------------------------------------------- */
+/* --- Lifecycle of a run ----------------------------------------------------------------------- */
 
 uint32_t run_start(struct world *world, uint32_t id, const struct run_request *request)
 {
@@ -123,7 +123,7 @@ void run_trace(const struct world *world, const struct run *run, struct request_
     request_trace(world, &event);
 }
 
-/* --- the end of a step ------------------------------------------------------------------------ */
+/* --- The end of a step ------------------------------------------------------------------------ */
 
 COLD static void step_stop_any(struct world *world, struct run *run)
 {
@@ -169,7 +169,7 @@ void run_wrote(struct world *world, struct run *run, uint64_t write)
     run->write = write;
 }
 
-/* --- lines ------------------------------------------------------------------------------------ */
+/* --- Lines ------------------------------------------------------------------------------------ */
 
 HOT void step_start(struct world *world, struct run *run, const struct route_step *step)
 {
@@ -316,7 +316,7 @@ HOT void step_ended(struct world *world, struct run *run, struct route_line *lin
         loop_continue(world, run, line);
 }
 
-/* --- cleanup and retries ---------------------------------------------------------------------- */
+/* --- Cleanup and retries ---------------------------------------------------------------------- */
 
 /* Returns the depth of the innermost failed transaction that may be retried, or 0. */
 static unsigned retry_depth(const struct run *run, const struct route_line *lines)
@@ -330,7 +330,8 @@ static unsigned retry_depth(const struct run *run, const struct route_line *line
     return 0;
 }
 
-/* The first `commit` or `unlock` whose transaction or lock was opened at line `from` or later. */
+/* Returns the line of the first `commit` or `unlock` whose transaction or lock was opened at
+ * line `from` or later. */
 static unsigned cleanup_line(const struct run *run, const struct route_line *lines, unsigned from)
 {
     unsigned first = ROUTE_LINES_MAX;

@@ -1,13 +1,14 @@
 /*
- * The interpreter of routes, as a server or a worker uses it.  A run is one execution of a route.
+ * The interface of the route interpreter for servers and workers. A run is one execution of a
+ * route.
  *
  * The owner
- *  - starts its state with `struct pools pools; struct calls calls; struct runs runs;`;
- *  - passes on its one event number (also while it is paused), and each result of sim/outbound
- * whose origin is CALL_FROM_ROUTE;
- *  - calls runs_next after calls_next, until both return false, unless it is paused;
- *  - calls run_continue for each run that run_start or runs_next gives it, once it has a thread.
- * Nothing calls the owner back.
+ * - starts its state with `struct pools pools; struct calls calls; struct runs runs;`;
+ * - forwards the events with its reserved event number (also while it is paused), and each result
+ *   of sim/outbound whose origin is CALL_FROM_ROUTE;
+ * - calls runs_next after calls_next, until both return false, unless it is paused;
+ * - calls run_continue for each run that run_start or runs_next returns, once it has a thread.
+ * The interpreter never calls back into the owner.
  */
 #ifndef SIM_ROUTE_RUN_H
 #define SIM_ROUTE_RUN_H
@@ -21,7 +22,7 @@ struct runs {
     uint32_t first_ready;  /* The tag of a run that is ahead of that list, or 0. */
     uint32_t spare;        /* Ended runs, which are reused without clearing all of their fields. */
     struct vector due;     /* Events that belong to no run, until runs_next handles them. */
-    uint32_t epoch;        /* Counts runs_gone, so that older events are ignored. */
+    uint32_t epoch;        /* Incremented by runs_gone, so that older events are ignored. */
     uint16_t event, is_configured;
     uint64_t count; /* Runs in progress. */
     struct stream random;
@@ -39,7 +40,7 @@ static inline struct runs *runs_of(const struct world *world, uint32_t id)
     return (struct runs *)(void *)(calls_of(world, id) + 1);
 }
 
-/* --- the owner's process ---------------------------------------------------------------------- */
+/* --- The owner's process ---------------------------------------------------------------------- */
 
 void runs_init(struct world *world, uint32_t id, uint8_t event);
 /* Call this when the process has started and after each change of a setting, after pools_use.  It
@@ -58,15 +59,16 @@ void runs_world_changed(struct world *world);
 /* The event handler of the kind `route`, which carries out a `break`. */
 void route_break_event(struct world *world, uint32_t id, const struct event *event);
 
-/* --- runs ------------------------------------------------------------------------------------- */
+/* --- Runs ------------------------------------------------------------------------------------- */
 
 struct run_request {
-    uint32_t route;   /* The route's component, or 0 for shorthand. */
-    ref definition;   /* Of shorthand.  A route runs its current definition. */
-    uint32_t tag;     /* The owner's own number for the run, which must not be 0. */
-    uint32_t request; /* `id`, which also leads to `key` and `user` (sim/ledger/requests.h). */
-    uint64_t number;  /* The request's number in the trace. */
-    uint32_t view;    /* With open-in-view (pools_end_view), and otherwise 0. */
+    uint32_t route; /* The route's component, or 0 for shorthand. */
+    ref definition; /* Only for shorthand. A route runs its current definition. */
+    uint32_t tag;   /* The owner's own number for the run, which must not be 0. */
+    /* The route's `id`, from which `key` and `user` are looked up (sim/ledger/requests.h). */
+    uint32_t request;
+    uint64_t number; /* The request's number in the trace. */
+    uint32_t view;   /* Nonzero only with open-in-view (pools_end_view). */
 };
 /* Creates a run, which starts at the first run_continue.  Returns 0 if the region is full. */
 uint32_t run_start(struct world *world, uint32_t id, const struct run_request *request);
@@ -85,7 +87,8 @@ struct run_result {
     uint16_t outcome; /* The name of the outcome, as sim/route/definition.h numbers it. */
     uint16_t why;     /* enum refusal; 0 for success. */
     uint16_t flags;   /* The bits that executors have set in the run's `result_flags`. */
-    uint64_t write;   /* The last acknowledged write, which leads to the others in the ledger. */
+    /* The last acknowledged write. The ledger links it to the run's other writes. */
+    uint64_t write;
 };
 /* Runs steps until one has to wait. */
 enum run_status run_continue(struct world *world, uint32_t id, uint32_t index,

@@ -1,9 +1,9 @@
 /*
- * A run, and what the executors of steps implement and call.
+ * The state of a run, and the interface between the interpreter and the executors of steps.
  *
- * The interpreter calls an executor's `start`.  The step ends with run_done or run_fail, either at
- * once or later from `result`, `timer` or the step of another run.  The interpreter handles `if`,
- * `for`, variables, `catch`, cleanup, timings and tracing.  A pointer to a run stays valid while an
+ * The interpreter calls an executor's `start`. The step ends with run_done or run_fail, either at
+ * once or later from `result`, `timer` or the step of another run. The interpreter handles `if`,
+ * `for`, variables, `catch`, cleanup, timings and tracing. A pointer to a run stays valid while an
  * executor is active, because only the owner creates runs.
  */
 #ifndef SIM_ROUTE_RUN_STATE_H
@@ -25,20 +25,20 @@ struct run_item {
 
 struct run_lock {
     struct run_item item;
-    uint32_t place;  /* In QUEUE_LOCAL_LOCK, or 0 in Redis. See also database_lock.c. */
-    uint32_t holder; /* In QUEUE_HOLDERS.  It is 0 while the slot is free. */
+    uint32_t place;  /* Entry in QUEUE_LOCAL_LOCK, or 0 for Redis. See also database_lock.c. */
+    uint32_t holder; /* Entry in QUEUE_HOLDERS, or 0 while the slot is free. */
     uint32_t handle; /* The Redis executor's own number for the lock. */
     uint32_t line;
 };
 
-/* A transaction, or a statement that commits by itself (sql.c). */
+/* A transaction, or a statement in autocommit mode (sql.c). */
 struct run_session {
     uint32_t lease, cure; /* Its connection in sim/pool, and its call in sim/resilience. */
     uint32_t table;       /* The table that determines its database. */
     uint8_t state;        /* enum session_state */
-    uint8_t line;         /* Of its `begin`. */
+    uint8_t line;         /* The line of its `begin`. */
     uint16_t dialect;
-    uint64_t retries;     /* Those of its own `retry=` so far. */
+    uint64_t retries;     /* Retries made so far because of its own `retry=`. */
     struct vector writes; /* The ledger's numbers of the writes that are not committed yet. */
 };
 
@@ -50,47 +50,48 @@ enum run_state {
     RUN_IS_STARTING, /* The executor's `start` is active. */
     RUN_IS_WAITING,
     RUN_IS_DONE,   /* The step has ended, and the interpreter has not seen that yet. */
-    RUN_IS_DELAYED /* By `break` or a hold, or before a transaction is retried. */
+    RUN_IS_DELAYED /* Delayed by `break` or a hold, or before a transaction is retried. */
 };
 
 enum run_hold { RUN_NOT_HELD, RUN_HELD, RUN_RELEASED };
 
 struct run {
-    uint32_t before, after; /* Among the ready runs, or the spare ones. */
+    uint32_t before, after; /* Links in the list of ready runs or of spare runs. */
     uint32_t index, process;
     uint32_t tag; /* 0 for a scheduled run. */
     ref definition;
-    struct origin origin; /* It includes the current line and iteration. */
+    struct origin origin; /* Includes the current line and iteration. */
     uint64_t number;      /* For call_request.number. */
     uint64_t started_ns, line_started_ns;
     /* run_start clears the fields from here to `key`. */
     uint64_t write; /* The last acknowledged write. */
     event_id timer;
     uint8_t state;      /* enum run_state */
-    uint8_t is_ready;   /* It is in the list of ready runs. */
+    uint8_t is_ready;   /* The run is in the ready list. */
     uint8_t wait;       /* enum run_wait.  An executor sets it, and it is reset for each step. */
-    uint8_t phase;      /* The executor's own, which is 0 at `start`. */
+    uint8_t phase;      /* Private to the executor, and 0 at `start`. */
     uint8_t in_handler; /* The step after `catch` is running. */
     uint8_t closing;    /* Only the cleanup remains. */
     uint8_t depth;      /* Open transactions. */
     uint8_t lock_count;
     uint16_t result_flags; /* For run_result.flags. */
-    name_id error;         /* Of the step that has just failed. */
-    name_id outcome;       /* After a `return` or a failure. */
-    uint16_t why, status;  /* Of the last failure. */
+    name_id error;         /* The error of the step that has just failed. */
+    name_id outcome;       /* Set by a `return` or a failure. */
+    uint16_t why, status;  /* These describe the last failure. */
     uint8_t failed, has_key;
     uint8_t has_lists; /* A variable may own memory. */
     uint8_t uses_cpu;
-    uint8_t in_listener;     /* A transaction has committed, and its listener has not ended yet. */
-    uint8_t hold;            /* enum run_hold */
-    uint32_t flight;         /* Its place in QUEUE_FLIGHT, which only the Redis executor uses. */
-    ref persistence_context; /* Or 0. */
-    int64_t key;             /* With has_key. */
-    uint64_t scratch[4];     /* The executor's own during a step.  It is not cleared. */
-    struct sql_value result; /* Of the step that has just ended. */
+    uint8_t in_listener; /* A transaction has committed, and its listener has not ended yet. */
+    uint8_t hold;        /* enum run_hold */
+    /* The keys that the run is loading (QUEUE_FLIGHT). Only the Redis executor uses this. */
+    uint32_t flight;
+    ref persistence_context; /* 0 if the run has none. */
+    int64_t key;             /* Valid if has_key is set. */
+    uint64_t scratch[4];     /* Private to the executor during a step. It is not cleared. */
+    struct sql_value result; /* The result of the step that has just ended. */
     struct sql_value variables[ROUTE_VARIABLES_MAX];
     struct run_lock locks[ROUTE_LOCKS_MAX];
-    uint32_t view; /* Of run_request. */
+    uint32_t view; /* Copied from run_request. */
     struct {       /* With in_listener, the connection of the transaction that has committed. */
         uint32_t lease, table, dialect;
     } committed;
@@ -112,14 +113,15 @@ static inline const struct route_step *run_step(const struct world *world, const
     return run->in_handler ? &run_line(world, run)->handler : &run_line(world, run)->step;
 }
 
-/* --- what an executor implements -------------------------------------------------------------- */
+/* --- Functions that an executor implements ---------------------------------------------------- */
 
-/* Calls whose `caller` is a run's index go to `result` of its current step.  Work that outlives a
- * step (a watchdog, a subscription, a producer) adds one of these to a number of its own. */
+/* The result of a call whose `caller` is a run's index goes to `result` of the run's current
+ * step. Work that outlives a step (a watchdog, a subscription, a producer) instead sets one of
+ * these bits in a number of its own. */
 #define RUN_CALLER_REDIS (1u << 30)
 #define RUN_CALLER_QUEUE (1u << 29)
 
-/* executors.c lists them.  Every function but `start` may be NULL. */
+/* executors.c lists the executors. Every function but `start` may be NULL. */
 struct step_executor {
     void (*start)(struct world *world, struct run *run, const struct route_step *step);
     void (*result)(struct world *world, struct run *run, const struct route_step *step,
@@ -139,20 +141,21 @@ struct step_executor {
 extern const struct step_executor redis_lock_executor, redis_executor, queue_executor,
     shorthand_executor;
 
-/* --- what an executor calls ------------------------------------------------------------------- */
+/* --- Functions that an executor calls --------------------------------------------------------- */
 
 /* Both end the current step and stop its timer.  They never run another step themselves. */
 void run_done(struct world *world, struct run *run, struct sql_value result);
 /* `error` is the name that `catch` sees, or NAME_NONE to derive it from `why` (enum refusal). */
 void run_fail(struct world *world, struct run *run, unsigned why, name_id error);
-/* Adds an acknowledged write to those that the response stands for.  0 is ignored. */
+/* Adds an acknowledged write to those that the response confirms. 0 is ignored. */
 void run_wrote(struct world *world, struct run *run, uint64_t write);
 
-/* Replaces the run's one timer, which leads to the executor's `timer`. */
+/* Replaces the run's single timer, which calls the executor's `timer` when it fires. */
 void run_timer_set(struct world *world, struct run *run, uint64_t delay_ns);
 void run_timer_stop(struct world *world, struct run *run);
-/* Leads to `process_timer`, later if the process is paused.  Because it may be waiting like that,
- * it cannot be canceled, so `data` should tell whether it still counts. */
+/* Calls `process_timer` after the delay, or later if the process is paused. Because the event
+ * may be deferred like that, it cannot be canceled, so `data` should show whether it is still
+ * valid. */
 void runs_after(struct world *world, uint32_t id, uint64_t delay_ns, uint32_t caller,
                 uint64_t data);
 
@@ -161,7 +164,8 @@ struct sql_value run_term(struct world *world, struct run *run, const struct rou
 struct sql_value run_value(struct world *world, struct run *run,
                            const struct route_expression *value);
 struct run_item run_item(struct world *world, struct run *run, const struct route_step *step);
-void run_item_add(struct text *text, const struct world *world, struct run_item item); /* a:7 */
+/* Appends, for example, "a:7". */
+void run_item_add(struct text *text, const struct world *world, struct run_item item);
 
 /* Fills in target, caller, origin, timeout_ns, number and flags (CALL_COUNTED, and CALL_MITIGATED
  * outside a transaction) for a step with `targets`. */
@@ -172,7 +176,7 @@ struct call_request run_call_request(struct world *world, const struct run *run,
  * REQUEST_STEP_STARTED itself, because only it has the operands. */
 void run_trace(const struct world *world, const struct run *run, struct request_event event);
 
-/* --- locks (lock.c) --------------------------------------------------------------------------- */
+/* --- Locks (lock.c) --------------------------------------------------------------------------- */
 
 /* The Redis executor calls this before run_done.  It counts `lock_overlaps`; `store` may be 0. */
 struct run_lock *run_lock_acquired(struct world *world, struct run *run, struct run_item item,
@@ -184,7 +188,7 @@ struct run_lock run_lock_released(struct world *world, struct run *run,
 
 /* Each process has FIFO queues of runs, found by an item with its `queue` set. */
 enum run_queue { QUEUE_LOCAL_LOCK, QUEUE_HOLDERS, QUEUE_REDIS_LOCK, QUEUE_FLIGHT };
-/* Returns the run's place, or 0 if the region is full.  A run can be in several queues. */
+/* Returns the run's queue entry, or 0 if the region is full. A run can be in several queues. */
 uint32_t run_queue_join(struct world *world, const struct run *run, struct run_item item);
 void run_queue_leave(struct world *world, uint32_t id, uint32_t place);
 /* Both return NULL if there is no such run. */

@@ -1,4 +1,4 @@
-/* Compiles the released parameters to steps, which shorthand_run.c executes. */
+/* Compiles the shorthand parameters to steps, which shorthand_run.c executes. */
 #include "sim/route/shorthand.h"
 
 #include <string.h>
@@ -7,7 +7,7 @@
 #include "sim/net/resp_target.h"
 #include "sim/route/definition.h"
 
-#define CALL_LINES_MAX 8u /* A cached transfer with `in_transaction=` has the most. */
+#define CALL_LINES_MAX 8u /* A cached transfer with `in_transaction=` needs the most lines. */
 
 enum { VARIABLE_KEY, VARIABLE_HIT, VARIABLE_VALUE, VARIABLES };
 
@@ -108,7 +108,7 @@ static struct route_line *call_append(struct compiler *c, uint32_t slot, bool ke
     return statement;
 }
 
-/* A request goes on whatever happens to the cache. */
+/* Appends a cache step. The request continues even if the step fails. */
 static struct route_line *cache_append(struct compiler *c, enum step_type type)
 {
     uint32_t slot = c->options->cache_target;

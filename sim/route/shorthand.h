@@ -1,7 +1,8 @@
 /*
- * The released parameters `calls=`, `via=`, `cache=`, `calls_at_start=` and `publish=` as steps.
+ * Runs the shorthand parameters `calls=`, `via=`, `cache=`, `calls_at_start=` and `publish=` as
+ * route steps.
  *
- * The owner has a `struct shorthand` right after its `struct runs`.  It describes call i in the
+ * The owner has a `struct shorthand` right after its `struct runs`. It describes call i in the
  * reserved target i (sim/outbound/target.h), and compiles again after each change of a setting.
  */
 #ifndef SIM_ROUTE_SHORTHAND_H
@@ -18,12 +19,12 @@ struct shorthand_options {
     uint32_t cache_target; /* The target of `cache=`, or 0. */
     uint64_t cache_ttl_ns;
     uint64_t cold; /* The share of reads whose key has never been read, in PERCENT_ONE. */
-    uint16_t handles_messages; /* In a store, a worker's key is the number of its message. */
+    uint16_t handles_messages; /* In Redis, a worker's key is the number of its message. */
     uint16_t single_flight;
     uint32_t cache_breaker;
 };
 
-/* The lines of the first part that stand for one target of `calls=`, or for `publish=`. */
+/* The lines of parts[0] that implement one target of `calls=`, or `publish=`. */
 struct shorthand_stage {
     uint16_t first_line;
     uint16_t direct_line; /* The line + 1 of the call or lookup if it needs no run, or else 0. */
@@ -38,7 +39,7 @@ struct shorthand {
     struct shorthand_stage stages[DIRECT_STAGES_MAX];
     uint16_t stage_count; /* 0 if the steps have several parts, which always need a run. */
     uint16_t site; /* Equal in processes with equal steps, whose writes are therefore comparable. */
-    uint32_t direct_calls[DIRECT_STAGES_MAX]; /* Those in progress, by stage. */
+    uint32_t direct_calls[DIRECT_STAGES_MAX]; /* Calls in progress on the fast path, by stage. */
     struct shorthand_options options;
     uint64_t hits, misses, cold_keys, published;
     uint64_t observes_staleness; /* The cache has been in front of a `select`. */
@@ -69,7 +70,7 @@ void shorthand_prepare(struct world *world, uint32_t id, uint32_t index, uint64_
                        ref post, uint32_t body);
 /* A chat's handshakes and messages skip `publish`, because the server sends messages to its bus. */
 void shorthand_mark_chat(struct world *world, uint32_t id, uint32_t run);
-/* The call that a run of shorthand waits for, or 0. */
+/* Returns the call that a run of shorthand is waiting for, or 0. */
 uint32_t shorthand_call(const struct world *world, uint32_t id, uint32_t index);
 /* While `leader` is set, makes the next run of its flight ready.  The owner lets that run continue
  * before it calls this again. */
@@ -84,7 +85,7 @@ struct shorthand_direct {
     uint32_t run;    /* The number that all calls of the request have in place of a run's. */
     uint32_t stages; /* The number of stages that the request has started. */
 };
-/* Starts the next stage.  The call comes back with CALL_FROM_OWNER and the request's tag. */
+/* Starts the next stage. The call's result carries CALL_FROM_OWNER and the request's tag. */
 uint32_t shorthand_direct_start(struct world *world, uint32_t id, const struct run_request *request,
                                 uint64_t since_ns, struct shorthand_direct *direct);
 enum shorthand_end { DIRECT_SUCCEEDED, DIRECT_DEGRADED, DIRECT_FAILED, DIRECT_MISSED };

@@ -13,7 +13,7 @@
 #include "sim/route/redis.h"
 #include "sim/route/shorthand.h"
 
-/* The run's `scratch`, which no other executor uses before the final `publish`. */
+/* The indexes into the run's `scratch`, which no other executor uses before the final `publish`. */
 enum { SCRATCH_SINCE, SCRATCH_POST, SCRATCH_CALL, SCRATCH_FLIGHT };
 
 void shorthand_prepare(struct world *world, uint32_t id, uint32_t index, uint64_t since_ns,
@@ -48,7 +48,7 @@ static bool is_cache_step(const struct route_step *step)
     return (step->flags & STEP_SKIP_AFTER_FAILURE) != 0;
 }
 
-/* --- metrics ---------------------------------------------------------------------------------- */
+/* --- Metrics ---------------------------------------------------------------------------------- */
 
 static void lookup_count(struct world *world, struct shorthand *shorthand, bool hit)
 {
@@ -86,7 +86,7 @@ bool shorthand_read_stale_age(struct world *world, uint32_t id, struct value *va
     return shorthand_of(world, id)->observes_staleness != 0;
 }
 
-/* --- the end of a step, and single flight ----------------------------------------------------- */
+/* --- The end of a step, and single flight ----------------------------------------------------- */
 
 HOT void step_report(struct world *world, struct run *run, unsigned why, uint64_t value)
 {
@@ -152,9 +152,9 @@ void shorthand_wake(struct world *world, uint32_t id)
     step_report(world, follower, shorthand->flight_why, 1);
 }
 
-/* --- steps ------------------------------------------------------------------------------------ */
+/* --- Steps ------------------------------------------------------------------------------------ */
 
-/* No other server may have read a cold key either, so the world's first server counts for all. */
+/* A cold key must be new to every server, so the world's first server keeps the shared counter. */
 static uint64_t cold_key(struct world *world, struct shorthand *own)
 {
     struct shorthand *first = shorthand_of(world, component_next(world, 0, KIND_SERVER));
@@ -224,7 +224,8 @@ static bool keyed_start(struct world *world, struct run *run, const struct route
                 fill_describe(world, run, &request->message);
             return true;
         }
-        /* If `set` has removed the cache during a flight, its runs all go on without a fill. */
+        /* If `set` has removed the cache during a flight, all of its runs continue without a
+         * fill. */
         for (struct run *other;
              run->scratch[SCRATCH_FLIGHT] != 0 &&
              (other = run_queue_behind(world, (uint32_t)run->scratch[SCRATCH_FLIGHT])) != NULL;) {
@@ -301,7 +302,7 @@ static void shorthand_result(struct world *world, struct run *run, const struct 
         run_done(world, run, hit ? sql_number(1) : (struct sql_value){.number = 0});
         return;
     }
-    /* A row's last write stands for its value. */
+    /* The number of a row's last write serves as its value. */
     step_end(world, run, step, result->why,
              step->type == STEP_SELECT ? result->response.sql.key : 1);
 }
@@ -317,7 +318,7 @@ const struct step_executor shorthand_executor = {.start = shorthand_start,
 
                                                  .gone = shorthand_gone};
 
-/* --- calls without a run ---------------------------------------------------------------------- */
+/* --- Calls without a run ---------------------------------------------------------------------- */
 
 uint32_t shorthand_direct_start(struct world *world, uint32_t id, const struct run_request *request,
                                 uint64_t since_ns, struct shorthand_direct *direct)

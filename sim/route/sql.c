@@ -1,9 +1,10 @@
 /*
- * `begin`, `commit` and statements: their connections, timeouts, mitigations and writes.
+ * Executes `begin`, `commit` and SQL statements, and manages their connections, timeouts,
+ * mitigations and writes.
  *
- * A session is a transaction, or a statement that commits by itself.  The run's `phase` is the
- * index of the session that its step uses.  A failed transaction stays on the run's stack until the
- * cleanup (run.c) has decided whether to retry it.
+ * A session is a transaction, or a statement in autocommit mode. The run's `phase` is the index of
+ * the session that its step uses. A failed transaction stays on the run's stack until the cleanup
+ * (run.c) has decided whether to retry it.
  */
 #include <string.h>
 
@@ -27,7 +28,7 @@ static inline void trace_start(const struct world *world, const struct run *run,
         run_trace(world, run, (struct request_event){.kind = REQUEST_STEP_STARTED, .flags = flags});
 }
 
-/* --- writes ----------------------------------------------------------------------------------- */
+/* --- Writes ----------------------------------------------------------------------------------- */
 
 /* Ends the session's writes from index `first` on.  `commit` is NULL if they have failed. */
 static void writes_end(struct world *world, struct run *run, struct run_session *session,
@@ -60,7 +61,7 @@ void run_sessions_forget(struct world *world, struct run *run)
     }
 }
 
-/* --- the start and end of a session ----------------------------------------------------------- */
+/* --- The start and end of a session ----------------------------------------------------------- */
 
 static void timeout_start(struct world *world, struct run *run, const struct route_step *step)
 {
@@ -101,7 +102,7 @@ static void session_reset(struct world *world, const struct run *run, struct run
     if (session->cure != 0)
         mitigation_answered(world, run->process, session->cure, 0);
     *session =
-        (struct run_session){.writes = session->writes}; /* The next one reuses the memory. */
+        (struct run_session){.writes = session->writes}; /* Keeps the vector's memory for reuse. */
 }
 
 void run_session_close(struct world *world, struct run *run)
@@ -247,7 +248,7 @@ static void mitigation_turn(struct world *world, struct run *run, const struct r
     }
 }
 
-/* --- sending ---------------------------------------------------------------------------------- */
+/* --- Sending ---------------------------------------------------------------------------------- */
 
 static void statement_send(struct world *world, struct run *run, const struct route_step *step)
 {
@@ -269,7 +270,7 @@ static void statement_send(struct world *world, struct run *run, const struct ro
 static void statement_start(struct world *world, struct run *run, const struct route_step *step)
 {
     uint32_t table = route_step_target(world, step);
-    if (!table_exists(world, table)) { /* It was removed after an edit of the route. */
+    if (!table_exists(world, table)) { /* The table was removed after an edit of the route. */
         run_fail(world, run, REFUSED_ERROR, NAME_NONE);
         return;
     }
@@ -298,7 +299,7 @@ static void statement_start(struct world *world, struct run *run, const struct r
 static void commit_start(struct world *world, struct run *run, const struct route_step *step)
 {
     if (run->depth == 0 || run->sessions[run->depth - 1].line != step->partner) {
-        run_done(world, run, nil); /* Its `begin` has failed, and the error was caught. */
+        run_done(world, run, nil); /* The `begin` failed, and the error was caught. */
         return;
     }
     run->phase = run->depth - 1;
@@ -353,7 +354,7 @@ static void sql_timeout(struct world *world, struct run *run, const struct route
 const struct step_executor sql_executor = {
     .start = sql_start, .result = mitigation_turn, .timer = sql_timeout};
 
-/* --- answers ---------------------------------------------------------------------------------- */
+/* --- Responses -------------------------------------------------------------------------------- */
 
 static void statement_answered(struct world *world, struct run *run, const struct route_step *step,
                                const struct lease_news *news)

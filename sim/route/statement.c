@@ -1,4 +1,4 @@
-/* The message of an SQL statement, and the result that its answer gives. */
+/* Builds the message for an SQL statement, and converts the response into the step's result. */
 #include <string.h>
 
 #include "sim/engine/hot.h"
@@ -9,7 +9,7 @@
 
 #define ROW_BYTES 100u
 
-/* The words of the run's scratch space during a statement. */
+/* The indexes into the run's `scratch` during a statement. */
 enum { SCRATCH_KEY, SCRATCH_SCOPE, SCRATCH_VALUE, SCRATCH_EXISTS };
 
 static_assert(ROUTE_READ_COMMITTED + 1 == SQL_READ_COMMITTED &&

@@ -1,4 +1,4 @@
-/* The tables of the route language. */
+/* Defines the tables of steps, options, operators and terms of the route language. */
 #include "sim/route/syntax.h"
 
 #define HAS(option)       (1u << OPTION_##option)

@@ -1,4 +1,6 @@
-/* The words of the route language, for the parser, the printer, help and completion. */
+/*
+ * The keywords and options of the route language, for the parser, the printer, help and completion.
+ */
 #ifndef SIM_ROUTE_SYNTAX_H
 #define SIM_ROUTE_SYNTAX_H
 

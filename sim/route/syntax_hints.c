@@ -1,5 +1,5 @@
 /*
- * Names the cause of a syntax error that comes from a habit of Java, SQL or redis-cli.
+ * Explains syntax errors that come from writing Java, SQL or redis-cli syntax in a route.
  *
  * These checks run only after a line has failed to parse, so they never change what is accepted.
  */
@@ -73,7 +73,8 @@ static const struct {
     {"del", "delete REDIS ITEM"},
 };
 
-/* Does the list have the word, in any case?  A Java call ends at its parenthesis. */
+/* Returns whether the list contains the word, ignoring case. A Java call is compared up to its
+ * parenthesis. */
 static bool is_among(const char *word, const char *list)
 {
     char lower[DRAFT_LINE_BYTES], item[NAME_BYTES];
@@ -110,7 +111,7 @@ static bool check_punctuation(const struct parser *p, const char *word)
     return !code || parser_fail(p, word, code, NULL);
 }
 
-/* `p->next` is the step's first word, which is no keyword. */
+/* `p->next` is the step's first word, which is not a keyword. */
 static bool check_keyword(const struct parser *p)
 {
     const char *word = peek(p, 0);
@@ -211,7 +212,7 @@ void parser_explain(struct parser *p)
     const char *at = p->text + (p->error->byte - line->byte);
     const char *step = p->text + (line->handler_at ? line->handler_at : line->step_at);
     unsigned failed = 0;
-    parser_split(p); /* Parsing has cut options and items in two. */
+    parser_split(p); /* Parsing has split options and items in place. */
     while (failed + 1 < p->count && p->words[failed + 1] <= at)
         failed++;
     while (p->next + 1 < p->count && p->words[p->next] < step)

@@ -1,4 +1,7 @@
-/* What routes use: the graph of their calls, and the components that cannot be removed. */
+/*
+ * Analyzes the dependencies of routes: their call graph, and the components that they keep from
+ * being removed.
+ */
 #include "sim/engine/need.h"
 #include "sim/route/draft.h"
 
@@ -22,8 +25,9 @@ uint32_t need_route(struct world *world, const struct command *command, uint16_t
 /* A depth-first search through the routes that calls reach. */
 struct search {
     const struct world *world;
-    uint32_t goal;        /* The search stops at this route, */
-    uint32_t server;      /* or at a call without a route that reaches this server or balancer. */
+    uint32_t goal; /* The search stops at this route. */
+    /* It also stops at a call without a route that reaches this server or balancer. */
+    uint32_t server;
     uint32_t found;       /* The route that contains that call. */
     struct route *caller; /* If set, each route gets the failures of the routes that it calls. */
     bool visited[ROUTES_MAX];

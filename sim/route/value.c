@@ -1,4 +1,4 @@
-/* The evaluation of terms, values and items. */
+/* Evaluates terms, values and items. */
 #include "sim/machine/machine.h"
 #include "sim/route/interpreter.h"
 

@@ -1,10 +1,11 @@
-/* Counts the runs on each line when a screen asks, so that running a route costs nothing extra. */
+/* Counts the runs on each line on demand, so that the view adds no cost to running a route. */
 #include "sim/route/interpreter.h"
 #include "sim/route/route.h"
 #include "sim/route/shorthand.h"
 #include "sim/sql/table.h"
 
-/* Only the databases know which statements are blocked.  One whose run has ended is ignored. */
+/* Only the databases know which statements are blocked. A statement whose run has ended is
+ * ignored. */
 static void count_row_locks(const struct world *world, const struct route_definition *code,
                             struct line_view *lines)
 {

@@ -6,35 +6,36 @@
 
 /* What a request on a line is doing. */
 enum run_wait {
-    RUN_WAIT_NONE, /* It is running: it uses the CPU, or its statement or command is under way. */
+    RUN_WAIT_NONE, /* The request is using the CPU, or its statement or command is in flight. */
     RUN_WAIT_POOL,
     RUN_WAIT_LOCK,
     RUN_WAIT_ROW_LOCK,
     RUN_WAIT_CACHE_FILL,
     RUN_WAIT_SLEEP,
-    RUN_WAIT_RESPONSE, /* Of another server or a broker. */
+    RUN_WAIT_RESPONSE, /* Waiting for another server or a broker. */
     RUN_WAIT_RETRY,    /* A retry delay, a rate limiter or a bulkhead. */
     RUN_WAITS_COUNT
 };
 
 struct line_view {
-    uint32_t requests;                 /* Those on the line now, in all processes. */
+    uint32_t requests;                 /* Requests on the line now, in all processes. */
     uint32_t waiting[RUN_WAITS_COUNT]; /* The same requests, by what they are doing. */
     uint64_t passed;                   /* How often the line has finished. */
     uint64_t mean_ns;                  /* The mean time of those executions. */
     uint64_t iterations;               /* The mean number of iterations of `for`, rounded. */
 };
 
-/* Fills one entry for each line of a definition, and returns their number (at most 32).  The
+/* Fills one entry for each line of a definition, and returns their number (at most 32). The
  * definition is a route's current one or a process's shorthand, and an edit keeps the figures of
- * the lines that stay.  sim/ledger/anomalies.h has the anomalies of each line. */
+ * unchanged lines. sim/ledger/anomalies.h has the anomalies of each line. */
 uint32_t route_view(const struct world *world, ref definition, struct line_view *lines);
 
 struct process_view {
-    uint32_t waiting[RUN_WAITS_COUNT]; /* Its requests.  A wait for a row lock counts as running. */
+    /* The process's requests. A row lock wait counts as running. */
+    uint32_t waiting[RUN_WAITS_COUNT];
     /* The progress of the oldest request in a `for` loop of calls.  The total is 0 without one. */
     uint32_t calls_done, calls_total;
-    /* What the request that is furthest into its transaction has read with its latest `select`. */
+    /* The result of the latest `select` of the request that is furthest into its transaction. */
     int64_t value_read;
     bool has_read;
 };

@@ -1,8 +1,8 @@
 /*
- * SENTINEL MASTERS, MASTER, REPLICAS and SENTINELS: what it knows of each, field by field
+ * Builds the replies to SENTINEL MASTERS, MASTER, REPLICAS and SENTINELS, field by field
  * (addReplySentinelRedisInstance of Redis 7.0, sentinel.c).
  *
- * An app gets all fields; `tell` shows those that people look at, one in each line.
+ * An application gets all fields. `tell` shows only the commonly used ones, one per line.
  */
 #include "sim/net/external_ports.h"
 #include "sim/sentinel/sentinel_query.h"
@@ -23,10 +23,9 @@ uint32_t sentinel_port(const struct world *world, uint32_t component, bool app)
     return served != 0 ? served : store_port(world, component);
 }
 
-/* --- a field ------------------------------------------------------------------------------------
- */
+/* --- Fields ----------------------------------------------------------------------------------- */
 
-/* Fields are counted first: the answer begins with how many there are. */
+/* A first pass only counts the fields, because the reply starts with their number. */
 struct fields {
     struct sentinel_query *query;
     uint32_t count;
@@ -54,7 +53,7 @@ static void field_number(struct fields *fields, const char *name, int64_t number
     field(fields, name, words);
 }
 
-/* Only for apps. */
+/* Adds a field that applications get but `tell` omits. */
 static void more(struct fields *fields, const char *name, const char *words)
 {
     if (fields->query->told == NULL)
@@ -67,8 +66,7 @@ static void more_number(struct fields *fields, const char *name, int64_t number)
         field_number(fields, name, number);
 }
 
-/* --- an instance --------------------------------------------------------------------------------
- */
+/* --- Instances -------------------------------------------------------------------------------- */
 
 static void flags_words(struct text *text, const struct instance *instance)
 {
@@ -98,8 +96,8 @@ static void flags_words(struct text *text, const struct instance *instance)
         text->at[--text->used] = '\0';
 }
 
-/* A master keeps the name under which it is monitored, whoever it is after a failover.  For apps a
- * replica is called by its address, and a Sentinel by its id. */
+/* A master keeps the name under which it is monitored, even after a failover. For applications,
+ * a replica is named by its address and a Sentinel by its run ID. */
 static void name_words(const struct sentinel_query *query, const struct instance *instance,
                        struct text *text)
 {
@@ -200,10 +198,9 @@ static void master_add(struct fields *fields)
     field_number(fields, "parallel-syncs", parameter_of(query, SENTINEL_PARALLEL_SYNCS));
 }
 
-/* --- the commands -------------------------------------------------------------------------------
- */
+/* --- Commands --------------------------------------------------------------------------------- */
 
-/* `instance` NULL: the master. */
+/* Adds the fields of one instance, or of the master if `instance` is NULL. */
 static void one_add(struct sentinel_query *query, const struct instance *instance)
 {
     struct fields fields = {query, 0, true};

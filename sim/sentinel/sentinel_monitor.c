@@ -1,6 +1,6 @@
 /*
- * SENTINEL MONITOR and REMOVE: which master a Sentinel watches is in its file, too.  One at a time:
- * a real Sentinel may watch many.
+ * Implements SENTINEL MONITOR and SENTINEL REMOVE, which also update the Sentinel's configuration
+ * file. A simulated Sentinel monitors one master at a time, whereas a real one can monitor many.
  */
 #include <string.h>
 
@@ -9,10 +9,10 @@
 #include "sim/redis/real_names.h"
 #include "sim/redis/replication/repl.h"
 
-#define DOWN_AFTER_MS       30000 /* what a master has that was just added */
+#define DOWN_AFTER_MS       30000 /* Defaults for a newly added master. */
 #define FAILOVER_TIMEOUT_MS 180000
 
-/* The name under which it watches; "": none. */
+/* Sets the name of the monitored master, both in memory and in the file. "" means none. */
 static void name_put(struct world *world, uint32_t id, const char *name)
 {
     uint64_t *file = arena_at(&world->region, component_at(world, id)->file);
@@ -37,7 +37,8 @@ void monitor_remove(struct sentinel_query *query)
     reply_status(query->reply, "OK");
 }
 
-/* The store at an address: an app knows 127.0.0.1 and the port that is open for it. */
+/* Returns the Redis server at an address. A real application uses 127.0.0.1 and the external
+ * port that is open for the server. */
 static uint32_t store_named(const struct sentinel_query *query, int64_t port)
 {
     const char *host = sentinel_word(query, 3);
@@ -48,7 +49,7 @@ static uint32_t store_named(const struct sentinel_query *query, int64_t port)
     return its ? served : repl_named(query->world, host, port);
 }
 
-/* Why it cannot watch this one; NULL: it can. */
+/* Parses the arguments of SENTINEL MONITOR. Returns the error reply, or NULL if they are valid. */
 static const char *refused(const struct sentinel_query *query, uint32_t *master, int64_t *quorum)
 {
     int64_t port;

@@ -1,6 +1,6 @@
 /*
- * Commands of a Sentinel, for apps and for `tell`, and the channels in which it says what happens
- * (sentinelcmds, sentinelEvent of Redis 7.0.15, sentinel.c).
+ * Implements a Sentinel's commands for applications and for `tell`, and the Pub/Sub channels on
+ * which it publishes events (sentinelcmds and sentinelEvent of Redis 7.0.15, sentinel.c).
  */
 #include "sim/sentinel/sentinel_query.h"
 
@@ -23,8 +23,7 @@ void sentinel_refuse_count(struct sentinel_query *query, const char *part)
     reply_error(query->reply, words);
 }
 
-/* --- a caller -----------------------------------------------------------------------------------
- */
+/* --- Client connections ----------------------------------------------------------------------- */
 
 void caller_forget(struct world *world, struct caller *caller)
 {
@@ -34,7 +33,8 @@ void caller_forget(struct world *world, struct caller *caller)
     caller->name_bytes = 0;
 }
 
-/* One that does not read has no room for more, and is closed. */
+/* Sends a reply and releases it. The reply is dropped if the client does not read and the send
+ * buffer is full. */
 static void caller_say(struct world *world, uint32_t id, uint32_t connection, struct reply *reply,
                        uint16_t flags)
 {
@@ -64,8 +64,7 @@ void callers_hear(struct world *world, uint32_t id, const char *channel, const s
     }
 }
 
-/* --- commands about the connection --------------------------------------------------------------
- */
+/* --- Connection commands ---------------------------------------------------------------------- */
 
 static void run_ping(struct sentinel_query *query)
 {
@@ -106,7 +105,7 @@ static void name_put(struct sentinel_query *query, struct string name)
         memcpy(arena_at(region, caller->name), name.at, name.bytes);
 }
 
-/* SETINFO is of 7.2: libraries introduce themselves by it. */
+/* SETINFO is from Redis 7.2. Client libraries send it to identify themselves. */
 static void run_client(struct sentinel_query *query)
 {
     const struct caller *caller = query->caller;
@@ -129,7 +128,7 @@ static void run_client(struct sentinel_query *query)
     }
 }
 
-/* What follows the version: AUTH user password, SETNAME name. */
+/* Parses the options after the protocol version: AUTH user password, and SETNAME name. */
 static bool hello_options(struct sentinel_query *query)
 {
     for (uint32_t i = 2; i < query->count; i++) {
@@ -155,7 +154,7 @@ static void run_hello(struct sentinel_query *query)
         return;
     if (!hello_options(query))
         return;
-    if (query->told == NULL) /* `tell` shows version 2 */
+    if (query->told == NULL) /* `tell` always prints RESP2. */
         query->caller->protocol = reply->protocol = (uint32_t)version;
     reply_map(reply, 6);
     reply_words(reply, "server");
@@ -177,14 +176,13 @@ static void run_subscribe(struct sentinel_query *query)
     listening_change(query->reply, &query->caller->listening, query->words, query->count);
 }
 
-/* Others' hellos come as messages of their own (sentinel_link.c). */
+/* Hellos from other Sentinels arrive as a separate message type (sentinel_link.c). */
 static void run_publish(struct sentinel_query *query)
 {
     reply_error(query->reply, "ERR Only HELLO messages are accepted by Sentinel instances.");
 }
 
-/* --- ROLE, INFO ---------------------------------------------------------------------------------
- */
+/* --- ROLE and INFO ---------------------------------------------------------------------------- */
 
 static void run_role(struct sentinel_query *query)
 {
@@ -196,7 +194,7 @@ static void run_role(struct sentinel_query *query)
         reply_words(query->reply, parameter_text(query->world, query->id, SENTINEL_WATCH));
 }
 
-/* Its own section. */
+/* Returns only the Sentinel section. */
 static void run_info(struct sentinel_query *query)
 {
     const struct world *world = query->world;
@@ -221,13 +219,12 @@ static void run_info(struct sentinel_query *query)
     reply_verbatim(query->reply, (struct string){words, (uint32_t)text.used});
 }
 
-/* --- the table ----------------------------------------------------------------------------------
- */
+/* --- Command table ---------------------------------------------------------------------------- */
 
 static const struct command_row {
     const char *name;
     int arity;
-    bool listener; /* also from who subscribed, in version 2 */
+    bool listener; /* Allowed on a subscribed RESP2 connection. */
     void (*run)(struct sentinel_query *query);
 } rows[] = {{"AUTH", -2, false, run_auth},          {"CLIENT", -2, false, run_client},
             {"HELLO", -1, false, run_hello},        {"INFO", -1, false, run_info},
@@ -301,7 +298,8 @@ void sentinel_heard(struct world *world, uint32_t id, struct caller *caller,
 /* --- `tell` -------------------------------------------------------------------------------------
  */
 
-/* What Redis has and the lab has not is neither done nor denied. */
+/* Reports commands that Redis has but the simulator lacks as not simulated, instead of as
+ * unknown. */
 static bool not_simulated(const struct string *words, uint32_t count, struct text *answer)
 {
     static const char *const others[] = {"SHUTDOWN", "COMMAND", "ACL"};

@@ -1,4 +1,4 @@
-/* What a server's settings say of each request: read when it starts, and after each change. */
+/* The settings that a server needs for every request, cached at startup and after each change. */
 #ifndef SIM_SERVER_CACHED_SETTINGS_H
 #define SIM_SERVER_CACHED_SETTINGS_H
 
@@ -6,9 +6,10 @@
 
 struct usual {
     uint64_t idle_ns;      /* keepalive_timeout */
-    uint64_t threads_most; /* with a thread a connection each request finds its own */
+    uint64_t threads_most; /* UINT64_MAX with one thread per connection. */
     uint64_t base_memory, thread_memory;
-    uint32_t page_bytes; /* of a 200 in HTTP/1.1 that keeps its connection; 0: not in one piece */
+    /* Size of an HTTP/1.1 keep-alive 200 response, or 0 if it is not sent in one piece. */
+    uint32_t page_bytes;
     uint8_t sessions, publishes, subscribes, connection_threads, open_in_view, stomp;
 };
 

@@ -1,6 +1,6 @@
 /*
- * Whom a server connects to, and what it needs of them: for its calls, to publish, to subscribe,
- * for its logins and for its cache.
+ * Lists the components that a server connects to and depends on: the targets of its calls, its
+ * message bus, its session store and its cache.
  */
 #include <string.h>
 
@@ -24,11 +24,12 @@ static uint32_t next_on_way(const struct world *world, uint32_t from, uint32_t i
 {
     const struct kind *kind = component_kind(world, from);
     if (component_at(world, from)->kind == KIND_SERVER)
-        return calls_lead_to(world, from, &i); /* servers may call each other in a ring */
+        return calls_lead_to(world, from, &i); /* Servers may call each other in a cycle. */
     return kind == NULL || kind->leads_to == NULL ? 0 : kind->leads_to(world, from, i);
 }
 
-/* Is it a server that publishes there, or does it lead to one? */
+/* Returns whether `from`, or a component within `hops` of it, is a server that publishes to
+ * `names`. */
 static bool publishes_there(const struct world *world, uint32_t from, const char *names,
                             uint32_t hops)
 {
@@ -41,7 +42,8 @@ static bool publishes_there(const struct world *world, uint32_t from, const char
     return false;
 }
 
-/* Whose message server publishes there needs the bus by way of that one. */
+/* Returns the server's subscribe= names, or "" if a downstream message server publishes to that
+ * bus, because the server then already depends on the bus through it. */
 static const char *heard_alone(const struct world *world, uint32_t id)
 {
     const char *names = parameter_text(world, id, SERVER_SUBSCRIBE);
@@ -96,7 +98,7 @@ void server_depends(const struct world *world, uint32_t id, struct dependencies 
     for (uint32_t need = 0; need < NEEDS; need++)
         call_names_depend(world, need_of(world, id, need, &target), &target, need == NEED_CACHE,
                           on);
-    /* Selects go to the standbys in turn, also to one that is away. */
+    /* Selects go to the standbys in round robin, even to one that is unavailable. */
     for (uint32_t i = 0, standby; (standby = pools_standby(world, id, i)) != 0; i++)
         dependency_add(world, on,
                        (struct dependency){.part = standby, .need = dependencies_next_need(on)});
@@ -108,7 +110,8 @@ unsigned server_asks(const struct world *world, uint32_t id)
     for (uint32_t pool = POOL_CALLS; pool < server_of(world, id)->calls_end; pool++) {
         const struct call_target *call = server_target(world, id, pool);
         uint32_t to = call_target_leads_to(world, call, 0);
-        const struct kind *kind = to != 0 ? component_kind(world, to) : NULL; /* or removed */
+        /* NULL if the target was removed. */
+        const struct kind *kind = to != 0 ? component_kind(world, to) : NULL;
         if (kind != NULL && (kind->keeps || call->settings.sql) && call_writes(&call->settings))
             return ASKS_WRITES;
     }

@@ -1,19 +1,19 @@
 /*
- * How a server's process begins and ends: it listens when it has started, and on SIGTERM it may
- * finish what it has.
+ * Manages the startup and shutdown of a server process. It listens once it has started, and on
+ * SIGTERM it may finish the requests in progress.
  *
- * shutdown=graceful (Spring Boot's server.shutdown, nginx -s quit): nobody is accepted any more,
- * and a busy connection is closed behind its answer.  What is not done after shutdown_timeout is
- * cut off.
+ * With shutdown=graceful (Spring Boot's server.shutdown, nginx -s quit), the server accepts no new
+ * connections and closes a busy connection after its response. Requests that are unfinished after
+ * shutdown_timeout are aborted.
  *
- * nginx 1.22 and Node 20 close idle connections at once; a new connection may still send its first
- * request, and Node keeps a busy connection after its answer until the idle time-out.  Tomcat 10.1
- * keeps idle connections until no request is under way, and closes one that sends a request
- * meanwhile, without an answer (ws.shutdown).
+ * nginx 1.22 and Node 20 close idle connections at once. A new connection may still send its first
+ * request, and Node keeps a busy connection open after its response until the idle timeout. Tomcat
+ * 10.1 keeps idle connections until no request is in progress, and closes one that sends a request
+ * in the meantime without responding (ws.shutdown).
  */
 #include "sim/server/server_state.h"
 
-/* --- it starts ------------------------------------------------------------------------------ */
+/* --- Startup ---------------------------------------------------------------------------------- */
 
 static void lifetime_listen(struct world *world, uint32_t id)
 {
@@ -35,14 +35,15 @@ void lifetime_listens_anew(struct world *world, uint32_t id)
         lifetime_listen(world, id);
 }
 
-/* It listens when it has what calls_at_start= brings; but what is added is there at once. */
+/* The server listens after its calls_at_start= have finished, except on its first start, when it
+ * listens at once. */
 static void lifetime_started(struct world *world, uint32_t id)
 {
     if (!calls_at_start(world, id) || component_at(world, id)->life == 1)
         lifetime_listen(world, id);
 }
 
-/* What is added is there at once; only a later life takes its time. */
+/* A newly added server is ready at once. Only a restart takes the startup time. */
 void lifetime_begin(struct world *world, uint32_t id)
 {
     static const struct payload nothing;
@@ -54,7 +55,7 @@ void lifetime_begin(struct world *world, uint32_t id)
         lifetime_started(world, id);
 }
 
-/* --- it ends -------------------------------------------------------------------------------- */
+/* --- Shutdown --------------------------------------------------------------------------------- */
 
 static bool is_stack(const struct world *world, uint32_t id, enum server_stack stack)
 {
@@ -76,11 +77,12 @@ static void say_goodbye(struct world *world, uint32_t id, uint32_t channel)
     static const struct message going_away = {.bytes = WS_CLOSE_BYTES, .type = WS_CLOSE};
     const struct channel *s = channel_at(world, server_of(world, id), channel);
     if ((s->flags & CHANNEL_WS) != 0)
-        tcp_send_more(world, s->socket, id, &going_away); /* It leaves with the FIN. */
+        /* The frame is sent together with the FIN. */
+        tcp_send_more(world, s->socket, id, &going_away);
     channel_close(world, id, channel);
 }
 
-/* An idle connection is closed, but one that has not asked yet. */
+/* Closes an idle connection, unless it has not sent a request yet or the stack is Tomcat. */
 static void close_idle(struct world *world, uint32_t id, uint32_t channel)
 {
     const struct channel *s = channel_at(world, server_of(world, id), channel);
@@ -146,7 +148,7 @@ void lifetime_settle(struct world *world, uint32_t id)
         server_exits(world, id, 0);
 }
 
-/* When this event is over. */
+/* Exits the process after the current event. */
 static void exits_soon(struct world *world, uint32_t id, uint64_t status)
 {
     static const struct payload nothing;
@@ -174,7 +176,7 @@ void lifetime_asked(struct world *world, uint32_t id, bool well)
     }
 }
 
-/* --- its timer ------------------------------------------------------------------------------ */
+/* --- The startup and shutdown timer ----------------------------------------------------------- */
 
 void lifetime_due(struct world *world, uint32_t id)
 {

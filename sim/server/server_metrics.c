@@ -1,4 +1,4 @@
-/* The metrics of the kind `server`. */
+/* Defines the metrics of the component kind `server`. */
 #include "sim/kubernetes/fleet.h"
 #include "sim/ledger/ledger.h"
 #include "sim/pool/pool_parameters.h"
@@ -79,7 +79,7 @@ static bool read_queued(struct world *world, uint32_t id, struct value *value)
                                     server->stomp.outbound.waiting.count);
 }
 
-/* Other servers do not have the metrics of STOMP. */
+/* Only STOMP servers have these metrics. */
 static bool stomp_result(const struct world *world, uint32_t id, uint64_t number,
                          struct value *value)
 {
@@ -111,7 +111,7 @@ static bool read_broker_misses(struct world *world, uint32_t id, struct value *v
     return stomp_result(world, id, server_of(world, id)->stomp.cache_misses, value);
 }
 
-/* A server that never had a cache has no such numbers. */
+/* The cache metrics have no value if the server never had a cache. */
 static bool has_had_cache(const struct world *world, uint32_t id)
 {
     return parameter_is_written(world, id, SERVER_CACHE);
@@ -139,7 +139,7 @@ bool server_keeps_quiet(const struct world *world, uint32_t id, const struct met
 {
     if (row->read == shorthand_read_hit_rate) /* A monitor derives rates from the counters. */
         return true;
-    /* These are the lab's own measurements, which the app does not export. */
+    /* These are the simulator's own measurements, which a real application does not export. */
     if (row->read == read_memory_per_connection || row->read == read_heap_exhausted ||
         row->read == read_oom_killed || row->offset == offsetof(struct server, resident) ||
         row->offset == offsetof(struct server, native_bytes) ||

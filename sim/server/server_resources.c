@@ -1,4 +1,7 @@
-/* The resources of a server: connections, threads or event loops, pools and heap. */
+/*
+ * Reports the utilization of a server's resources: connections, threads or event loops, pools and
+ * heap.
+ */
 #include "sim/engine/resource.h"
 #include "sim/machine/cpu_use.h"
 #include "sim/pool/view.h"
@@ -58,7 +61,7 @@ void server_resources(struct world *world, uint32_t id, struct resource_list *li
         call_target_resources(world, id, i < POOLS ? server_target_index(i) : i + 1, list);
     pools_resources(world, id, list);
     add_limit(list, RESOURCE_GC, "gc_share", &limits.of[WALL_GC]);
-    if (limits.of[WALL_HEAP].full) /* After an OutOfMemoryError it accepts nothing more. */
+    if (limits.of[WALL_HEAP].full) /* After an OutOfMemoryError, the server accepts nothing more. */
         limits.of[WALL_HEAP].used = limits.of[WALL_HEAP].limit;
     add_limit(list, RESOURCE_HEAP, "heap_live", &limits.of[WALL_HEAP]);
 }

@@ -1,4 +1,4 @@
-/* Numbers, sizes and dates in columns. */
+/* Formats numbers, sizes and dates for the columns of the shell tools. */
 #include "sim/shell_tools/internal.h"
 
 static void padded(struct text *text, const char *words, size_t width, char pad)

@@ -1,9 +1,9 @@
-/* Who can be reached: ping (iputils), nc (OpenBSD's), dig 9.18 and ssh 9.2. */
+/* Implements the connectivity tools: ping (iputils), nc (OpenBSD's), dig 9.18 and ssh 9.2. */
 #include "sim/shell_tools/internal.h"
 
 #include "sim/shell_tools/tools.h"
 
-#define PINGS      4u /* where the real one would go on until Ctrl-C */
+#define PINGS      4u /* The default count. The real ping runs until Ctrl-C. */
 #define PINGS_MOST 1000u
 
 struct pings {
@@ -38,7 +38,7 @@ static void pings_sum_add(struct text *text, const char *name, const struct ping
     }
 }
 
-/* Three digits, as ping rounds. */
+/* Records a reply and prints its time with three significant digits, as ping does. */
 static void pong_add(struct text *text, struct pings *p, const char *from, uint64_t us)
 {
     p->least_us = p->received++ == 0 || us < p->least_us ? us : p->least_us;
@@ -93,7 +93,7 @@ bool shell_ping(const struct shell_run *run)
     return true;
 }
 
-/* /etc/services */
+/* Returns a port's name in /etc/services. */
 static const char *service_of(uint64_t port)
 {
     static const struct {
@@ -107,7 +107,7 @@ static const char *service_of(uint64_t port)
     return "*";
 }
 
-/* It always speaks as with -v: the lab has no exit status to show. */
+/* The output is always verbose (-v), because the simulator cannot show an exit status. */
 bool shell_nc(const struct shell_run *run)
 {
     struct shell_options options;
@@ -182,7 +182,7 @@ bool shell_dig(const struct shell_run *run)
     return true;
 }
 
-/* Without a command it shows what one sees first there: uptime. */
+/* Without a command, this runs uptime on the host. */
 bool shell_ssh(const struct shell_run *run)
 {
     struct shell_host host;
@@ -210,7 +210,7 @@ bool shell_ssh(const struct shell_run *run)
     else
         command_tail(&words, run->words, at + 1);
     if (is_word(command_word(&words, 0), "ssh"))
-        return false; /* one hop */
+        return false; /* Only one hop is supported. */
     if (tools_tell(run->world, host.machine, &words, run->text, run->error))
         return true;
     run->error->word = (uint16_t)(run->error->word + at + 1);

@@ -1,4 +1,4 @@
-/* curl 7.88, with the error pages of HAProxy 2.6. */
+/* Implements curl 7.88, with the error pages of HAProxy 2.6. */
 #include "sim/shell_tools/internal.h"
 
 #include "sim/net/http.h"
@@ -45,7 +45,8 @@ static void fails(const struct shell_run *run, const struct transfer *t, unsigne
         SAY(run->text, "curl: ({}) {}\n", N(code), W(words));
 }
 
-/* The listener; 0: it has said why not. */
+/* Connects and returns the listening component, or 0. A connection failure is printed.
+ * *simulated is false if the listener is not a component, such as sshd. */
 static uint32_t connects(const struct shell_run *run, struct transfer *t, bool *simulated)
 {
     char words[200];
@@ -57,7 +58,7 @@ static uint32_t connects(const struct shell_run *run, struct transfer *t, bool *
         fails(run, t, 6, words);
         return 0;
     }
-    /* In the lab TLS and plain HTTP share one port. */
+    /* In the simulator, TLS and plain HTTP share one port. */
     enum probe_end end = probe_connect(&t->probe, run->machine, &host,
                                        t->port == 443 ? 80 : t->port, t->connect_ns, &id);
     if (end == PROBE_OPEN && id != 0 && t->port == 443 &&
@@ -85,7 +86,8 @@ static uint32_t connects(const struct shell_run *run, struct transfer *t, bool *
     return 0;
 }
 
-/* A server's pages have no content in the lab: it says its status. */
+/* Prints the response. Simulated responses have no content, so the body shows the status.
+ * `from_balancer` selects HAProxy's error page. */
 static void page_add(const struct shell_run *run, const struct transfer *t, bool own)
 {
     static const struct page {
@@ -139,7 +141,7 @@ static void page_add(const struct shell_run *run, const struct transfer *t, bool
         SAY(run->text, "* Connection #0 to host {} left intact\n", W(t->name));
 }
 
-/* The path /issue asks for the route `issue`.  Any other path gets the server's own route. */
+/* The path /issue requests the route `issue`. Any other path gets the server's own route. */
 static uint32_t route_of_path(const struct world *world, const char *path)
 {
     char name[NAME_BYTES];
@@ -165,7 +167,7 @@ static void asks(const struct shell_run *run, struct transfer *t, uint32_t id)
         request.is_unknown_path = request.route == 0 && strcspn(t->path + 1, "?") != 0;
     struct shell_answer answer = probe_ask(&request, run->machine, id);
     if (answer.status == STATUS_SILENT && t->most_ns == TIME_NEVER) {
-        text_add(run->text, "^C\n"); /* it would wait for ever */
+        text_add(run->text, "^C\n"); /* The real curl would wait forever. */
         t->options.of['w'] = NULL;
     } else if (answer.status == STATUS_SILENT || t->probe.took_ns >= t->most_ns) {
         t->probe.took_ns = t->most_ns;
@@ -181,7 +183,8 @@ static void asks(const struct shell_run *run, struct transfer *t, uint32_t id)
     }
 }
 
-/* Of Prometheus's pages those that hold no figures: `print` asks for these. */
+/* Serves the Prometheus pages that contain no metrics. Metrics are read with `print`. Returns
+ * false for any other path. */
 static bool monitor_asks(const struct shell_run *run, struct transfer *t, uint32_t id)
 {
     bool home = is_word(t->path, "/"), healthy = is_word(t->path, "/-/healthy");
@@ -203,7 +206,7 @@ static bool monitor_asks(const struct shell_run *run, struct transfer *t, uint32
     return true;
 }
 
-/* -w */
+/* Prints the format of -w (--write-out). */
 static void write_out(struct text *text, const struct transfer *t, const char *format)
 {
     static const char *const names[] = {"%{http_code}", "%{time_total}", "%{time_connect}", "\\n"};

@@ -1,9 +1,11 @@
-/* Files of a machine: ls, cat, tail and grep.  Each part's log is /var/log/NAME.log. */
+/*
+ * Implements the file tools ls, du, cat, tail and grep. Each component's log is /var/log/NAME.log.
+ */
 #include "sim/shell_tools/internal.h"
 
 #include "sim/redis/store.h"
 
-/* Returns how many columns it takes by itself. */
+/* Appends a size and returns its width without padding. */
 static unsigned size_add(struct text *text, unsigned width, uint64_t bytes, bool human)
 {
     char words[24];
@@ -19,21 +21,21 @@ static unsigned size_add(struct text *text, unsigned width, uint64_t bytes, bool
 enum content { NO_FILES, DATA_FILES, LOGS, REDIS_LOG, REDIS_CONF };
 struct directory {
     enum content content;
-    const char *folders; /* a list with blanks */
-    bool dots;           /* . and .. */
+    const char *folders; /* Names separated by spaces. */
+    bool dots;           /* Whether to list . and .. */
 };
 
-/* An entry of a directory. */
+/* A directory entry. */
 struct listed {
-    uint32_t place;  /* counts the entries; 0 none */
-    uint32_t source; /* the part, or the file; 0 of a folder */
+    uint32_t place;  /* Position from 1, or 0 for no entry. */
+    uint32_t source; /* The component or file, or 0 for a name from `folders`. */
     char name[NAME_BYTES + 48];
     uint64_t bytes, modified_ns;
-    const char *mode; /* with links and owners; NULL: those of a part's file or a folder */
+    const char *mode; /* Mode, links and owners, or NULL for the defaults. */
 };
 
-/* Debian's own in /var/log.  The world begins on the first of a month, when logrotate has just
- * emptied the logs.  The two with records of logins are binary. */
+/* Debian's own files in /var/log. The simulation starts on the first of a month, when logrotate
+ * has just emptied the logs. The two files with login records are binary. */
 static const struct debian_log {
     const char *name, *mode;
     uint64_t bytes;
@@ -111,9 +113,9 @@ static bool listed_next(const struct shell_run *run, const struct directory *dir
     }
     while (directory->content == LOGS &&
            (file->source = component_next(world, file->source, KIND_NONE)) != 0)
+        /* The log of this Redis is in redis/. */
         if (lives_on(world, file->source, run->machine) &&
-            file->source !=
-                shell_service(world, run->machine, "redis")) { /* its log is in redis/ */
+            file->source != shell_service(world, run->machine, "redis")) {
             SAY(&TEXT(file->name), "{}.log", W(component_at(world, file->source)->name));
             file->bytes = shell_log_add(world, file->source, NULL, &file->modified_ns);
             return true;
@@ -133,7 +135,8 @@ static bool listed_before(const struct listed *a, const struct listed *b,
     return a->place != b->place && before != (options->of['r'] != NULL);
 }
 
-/* In blocks of 4 KiB.  *width grows to the columns of the longest size. */
+/* Returns the directory's size in bytes, with each file rounded up to 4 KiB blocks. *width grows
+ * to the width of the longest size. */
 static uint64_t room_of(const struct shell_run *run, const struct directory *directory, bool human,
                         unsigned *width)
 {
@@ -228,7 +231,7 @@ bool shell_ls(const struct shell_run *run)
     return true;
 }
 
-/* Debian's names of units and logs begin with these. */
+/* The prefixes of Debian's unit and log file names. */
 static const char *const packages[KIND_COUNT] = {
     [KIND_STORE] = "redis",       [KIND_SENTINEL] = "redis-sentinel",
     [KIND_BALANCER] = "haproxy",  [KIND_RABBITMQ] = "rabbit",
@@ -253,7 +256,7 @@ uint32_t shell_service(const struct world *world, uint32_t machine, const char *
     return 0;
 }
 
-/* All of a file.  Nothing is added unless it says so. */
+/* Appends the contents of a file. Nothing is appended unless the result is FILE_ADDED. */
 static enum found content_add(const struct shell_run *run, const char *path)
 {
     const char *base = strrchr(path, '/') ? strrchr(path, '/') + 1 : path;
@@ -313,7 +316,7 @@ bool shell_grep(const struct shell_run *run)
     return true;
 }
 
-/* -f ends with what is there. */
+/* With -f, tail prints the current contents and exits. */
 bool shell_tail(const struct shell_run *run)
 {
     struct text *text = run->text;
@@ -324,7 +327,8 @@ bool shell_tail(const struct shell_run *run)
     if (!shell_options_read(run->words, "fFn:0123456789", "follow=f lines=n", &options) ||
         options.count != 1 || !shell_number(options.of['n'], UINT32_MAX, &lines))
         return false;
-    if (first[0] == '-' && first[1] >= '0' && first[1] <= '9') /* tail -20f */
+    /* The short form, as in tail -20f. */
+    if (first[0] == '-' && first[1] >= '0' && first[1] <= '9')
         for (lines = 0; *++first >= '0' && *first <= '9' && lines < UINT32_MAX;)
             lines = lines * 10 + (uint64_t)(*first - '0');
     enum found found = content_add(run, options.rest[0]);

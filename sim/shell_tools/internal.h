@@ -1,4 +1,7 @@
-/* What the tools share: a run and its words, columns, and the network as one machine sees it. */
+/*
+ * Declarations shared by the shell tools: an invocation and its arguments, column formatting, and
+ * the network as seen from one machine.
+ */
 #ifndef SIM_SHELL_TOOLS_INTERNAL_H
 #define SIM_SHELL_TOOLS_INTERNAL_H
 
@@ -13,12 +16,13 @@
 struct shell_run {
     struct world *world;
     uint32_t machine;
-    const struct command *words; /* from the tool's name on */
+    const struct command *words; /* The arguments, starting with the tool's name. */
     struct text *text;
     struct error *error;
 };
 
-/* False: not with these words.  Who sets no error gets the one with its usage. */
+/* A tool returns false if it does not support the arguments. If it sets no error, the caller
+ * reports its usage. */
 #define TOOL(name, function, ...) bool shell_##function(const struct shell_run *run);
 #include "sim/machine/tools.def"
 #undef TOOL
@@ -38,7 +42,7 @@ static inline uint64_t booted_ns(const struct world *world, uint32_t machine)
     return state_of(world, machine)->cpu.meter.start_ns;
 }
 
-/* A part of this machine with a process, be it up or not. */
+/* Returns whether the component is a process on this machine, running or not. */
 static inline bool lives_on(const struct world *world, uint32_t id, uint32_t machine)
 {
     return component_at(world, id)->machine == machine && id != machine &&
@@ -48,18 +52,21 @@ static inline bool lives_on(const struct world *world, uint32_t id, uint32_t mac
 /* --- options.c -------------------------------------------------------------------------------- */
 
 struct shell_options {
-    const char *of[128]; /* by its letter: the value, or ""; NULL: not given */
+    const char *of[128]; /* Indexed by letter: the value, "" for a flag, or NULL if absent. */
     const char *rest[COMMAND_WORDS];
     unsigned count;
 };
 
-/* As getopt_long(3).  `letters`: "vm:"; `longs`: "verbose=v max-time=m".  False: one is unknown. */
+/* Parses options like getopt_long(3). `letters` looks like "vm:", and `longs` like "verbose=v
+ * max-time=m". Returns false for an unknown option or a missing value. */
 bool shell_options_read(const struct command *words, const char *letters, const char *longs,
                         struct shell_options *options);
-/* Digits only, at most `most`.  NULL is no error, and leaves the number as it is. */
+/* Parses a decimal number of at most `max_value`. A NULL word succeeds and leaves *number
+ * unchanged. */
 bool shell_number(const char *word, uint64_t most, uint64_t *number);
-bool shell_seconds(const char *word, uint64_t *time_ns); /* the same of 2 or 0.5; 0 is no limit */
-/* The word is in a list with blanks, whatever its capitals. */
+/* Parses seconds such as 2 or 0.5. NULL and 0, which means no limit, leave *time_ns unchanged. */
+bool shell_seconds(const char *word, uint64_t *time_ns);
+/* Returns whether the word is in a space-separated list, ignoring case. */
 bool shell_among(const char *word, const char *list);
 
 /* --- columns.c -------------------------------------------------------------------------------- */
@@ -73,26 +80,26 @@ struct shell_cell {
 #define N(value)  {.number = (uint64_t)(value)}
 /* clang-format on */
 
-/* Each {} takes the next cell: {8} right in 8 columns, {-8} left, {02} with zeros, {8.2} a number
- * of hundredths, {a} an address. */
+/* Appends formatted text. Each {} consumes the next cell: {8} aligns right in 8 columns, {-8}
+ * aligns left, {02} pads with zeros, {8.2} prints a number of hundredths, and {a} an IP address. */
 void shell_say(struct text *text, const char *format, const struct shell_cell *cells);
 #define SAY(text, format, ...) shell_say(text, format, (const struct shell_cell[]){__VA_ARGS__})
 
-/* A size in the largest unit of 1024 that it fills; below 10 with one digit more.  df rounds up,
- * free down. */
+/* Appends a size in the largest fitting power of 1024, with one decimal if the number is below
+ * 10. df rounds up, and free rounds down. */
 void shell_size(struct text *text, unsigned width, uint64_t bytes, bool up, const char *end);
-/* Of strftime(3) %a %b %d %e %m %H %M %S %Y.  The world begins at midnight of January 1. */
+/* Formats a time with these fields of strftime(3): %a %b %d %e %m %H %M %S %Y. The simulation
+ * starts at midnight on January 1. */
 void shell_date(struct text *text, const char *format, uint64_t time_ns);
 
-/* --- resource_usage.c
- * ---------------------------------------------------------------------------------- */
+/* --- resource_usage.c ------------------------------------------------------------------------- */
 
 struct ram {
     uint64_t total, used, cache, free;
 };
 struct ram shell_ram(const struct world *world, uint32_t machine);
 
-/* Of all cores over the last second, in tenths of a percent. */
+/* Usage of all cores over the last second, in tenths of a percent. */
 struct cpu_shares {
     uint64_t user, stolen, idle;
 };
@@ -106,11 +113,12 @@ struct cpu_shares shell_cpu(const struct world *world, uint32_t machine);
 struct process {
     uint32_t pid, parent;
     const char *user, *state, *name;
-    char line[96]; /* of its command */
+    char line[96]; /* The command line. */
     uint64_t virtual_kib, kib;
     uint64_t started_ns, cpu_ns;
-    uint64_t tenths;      /* of a percent of one core, over the last second, as top has it */
-    uint64_t life_tenths; /* the same over all the time that it has run, as ps has it */
+    /* CPU usage over the last second, in tenths of a percent of one core, as top shows it. */
+    uint64_t tenths;
+    uint64_t life_tenths; /* The same over the process's lifetime, as ps shows it. */
     bool terminal;
 };
 struct process_order {
@@ -118,15 +126,16 @@ struct process_order {
     bool falling;
 };
 
-/* Each process of the machine in no order; *place begins at 0. */
+/* Iterates over the machine's processes in no particular order. *cursor starts at 0. */
 bool shell_process_next(const struct shell_run *run, uint32_t *place, struct process *process);
-/* Replaces `last` by the one behind it in this order; pid 0 begins. */
+/* Replaces `last` with the next process in this order. Start with pid 0. */
 bool shell_process_after(const struct shell_run *run, struct process_order order,
                          struct process *last);
 void shell_part_process(const struct world *world, uint32_t id, struct process *process);
-uint32_t shell_login_pid(const struct world *world, uint32_t machine); /* of the user's sshd */
+/* Returns the pid of the user's sshd. */
+uint32_t shell_login_pid(const struct world *world, uint32_t machine);
 uint64_t shell_resident(const struct world *world, uint32_t id);
-/* What the processes show beyond the memory that is simulated. */
+/* Returns the memory that the processes show in addition to their simulated memory. */
 uint64_t shell_fixed_memory(const struct world *world, uint32_t machine);
 
 static inline uint64_t shell_memory_tenths(const struct shell_run *run,
@@ -137,16 +146,17 @@ static inline uint64_t shell_memory_tenths(const struct shell_run *run,
 
 /* --- logs.c, kernel.c ------------------------------------------------------------------------- */
 
-/* All of a part's log file; `text` may be NULL.  Returns its bytes. */
+/* Appends a component's whole log file and returns its size. `text` may be NULL. */
 uint64_t shell_log_add(const struct world *world, uint32_t id, struct text *text,
                        uint64_t *modified_ns);
 uint32_t shell_pid_at(const struct world *world, uint32_t id, uint64_t time_ns);
-bool shell_has_any(const char *words, const char *list); /* one of "a|b c" is in the words */
+/* Returns whether `words` contains any of the alternatives in `list`, such as "a|b c". */
+bool shell_has_any(const char *words, const char *list);
 void shell_boot_journal(const struct shell_run *run, uint64_t since_ns);
 
 /* --- system_files.c --------------------------------------------------------------------------- */
 
-enum found { FILE_ADDED, FILE_MISSING, FILE_NOT_SIMULATED /* a real machine may have it */ };
+enum found { FILE_ADDED, FILE_MISSING, FILE_NOT_SIMULATED /* A real machine may have the file. */ };
 enum found shell_system_file(const struct shell_run *run, const char *path);
 
 /* --- processes.c ------------------------------------------------------------------------------ */
@@ -155,17 +165,19 @@ void shell_loadavg(const struct shell_run *run); /* /proc/loadavg */
 
 /* --- files.c ---------------------------------------------------------------------------------- */
 
-/* The part of this machine that `api-1`, `redis` or `haproxy.service` means; 0 none. */
+/* Returns the component on this machine that a name such as `api-1`, `redis` or
+ * `haproxy.service` refers to, or 0. */
 uint32_t shell_service(const struct world *world, uint32_t machine, const char *name);
 
 /* --- probe.c ---------------------------------------------------------------------------------- */
 
 struct shell_host {
-    uint32_t machine; /* 0: nobody has the address */
-    uint32_t part;    /* that the name meant; may be 0 */
+    uint32_t machine; /* 0 if no machine has the address. */
+    uint32_t part;    /* The component that the name referred to, or 0. */
     uint32_t address;
 };
-/* A machine's name, a part's, localhost or an address.  False: the name is not known. */
+/* Resolves a machine name, a component name, localhost or an IP address. Returns false if the
+ * name is unknown. */
 bool probe_resolve(const struct world *world, uint32_t from, const char *name,
                    struct shell_host *host);
 
@@ -174,40 +186,45 @@ bool probe_listens(const struct world *world, uint32_t id, uint64_t port);
 
 enum probe_end { PROBE_OPEN, PROBE_REFUSED, PROBE_NO_ROUTE, PROBE_TIMED_OUT };
 
-/* A packet that is not sent: what would become of it now.  Its draws are no part's. */
+/* A probe predicts what would happen to a packet now, without sending it. It has its own random
+ * stream, so it does not affect any component. */
 struct probe {
     struct world *world;
     struct stream draws;
-    uint64_t took_ns; /* all that it did so far */
+    uint64_t took_ns; /* Total time of the probe's operations so far. */
 };
 struct probe probe_begin(const struct shell_run *run);
-/* There and back: PROBE_OPEN and its time, or why nothing comes. */
+/* Simulates a round trip. Returns PROBE_OPEN and sets *round_ns, or returns why there is no
+ * reply. */
 enum probe_end probe_echo(struct probe *probe, uint32_t from, uint32_t to, uint64_t *round_ns);
-/* connect(2), given up after `patience_ns`.  `listener` is 0 for sshd and an exporter. */
+/* Simulates connect(2) with a timeout of `max_wait_ns`. *listener is 0 for sshd and the
+ * exporter. */
 enum probe_end probe_connect(struct probe *probe, uint32_t from, const struct shell_host *host,
                              uint64_t port, uint64_t patience_ns, uint32_t *listener);
-const char *probe_reason(enum probe_end end); /* strerror(3) */
+const char *probe_reason(enum probe_end end); /* Returns the text that strerror(3) would. */
 
 /* --- request.c -------------------------------------------------------------------------------- */
 
-enum { STATUS_SILENT, STATUS_CLOSED }; /* no answer ever; the connection is closed without one */
+/* There is never a response, or the connection is closed without one. */
+enum { STATUS_SILENT, STATUS_CLOSED };
 struct shell_answer {
     uint32_t status;
-    uint32_t by;     /* the part that wrote it */
+    uint32_t by;     /* The component that produced the response. */
     name_id outcome; /* How the route ended, or NAME_NONE. */
 };
 struct probe_request {
     struct probe *probe;
     uint16_t flags; /* From http_path_flags. */
-    uint32_t route; /* 0 for the server's own. */
+    uint32_t route; /* 0 for the server's own route. */
     unsigned hops;
     bool is_unknown_path;
 };
 /* Returns what the request gets on a connection from a machine to a component. */
 struct shell_answer probe_ask(struct probe_request *request, uint32_t from, uint32_t id);
-/* Connects to a component by its name, and replaces `to` with the one that answers there. */
+/* Connects to a component by its name, and replaces *to with the component that listens there. */
 enum probe_end probe_reach(struct probe *probe, uint32_t from, uint32_t *to, uint64_t patience_ns);
-/* Returns true if a wait since `began_ns` times out, and then sets the probe's time to that. */
+/* Returns true if a wait that started at `began_ns` times out, and then sets the probe's time to
+ * the deadline. */
 bool probe_is_late(struct probe *probe, bool silent, uint64_t began_ns, uint64_t patience_ns);
 uint64_t probe_limit_ns(uint64_t setting_ns); /* A timeout of 0 never expires. */
 /* Returns what the request gets from a route on this server (route.c). */

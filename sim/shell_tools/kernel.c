@@ -1,11 +1,11 @@
-/* The kernel's log: dmesg of util-linux 2.38, and journalctl -k. */
+/* Implements the tools for the kernel log: dmesg of util-linux 2.38, and journalctl -k. */
 #include "sim/shell_tools/internal.h"
 
 enum level { ERR = 3, WARN, NOTICE, INFO, LEVELS = 8 };
 static const char *const level_names[LEVELS] = {"emerg", "alert",  "crit", "err",
                                                 "warn",  "notice", "info", "debug"};
 
-/* Takes the place of a line of the boot; false: there are no more. */
+/* Gets line `i` of the boot log. Returns false if there are no more lines. */
 static bool boot_line(const struct shell_run *run, unsigned i, uint64_t *after_us,
                       enum level *level, struct text *words)
 {
@@ -65,7 +65,7 @@ void shell_boot_journal(const struct shell_run *run, uint64_t since_ns)
     }
 }
 
-/* "err,warn" as bits; 0: a name is not known. */
+/* Parses a list such as "err,warn" into bits. Returns 0 if a name is unknown. */
 static unsigned levels_read(const char *list)
 {
     unsigned bits = 0;
@@ -98,7 +98,7 @@ static void line_add(const struct shell_run *run, const struct shell_options *op
     SAY(run->text, "{}\n", W(words));
 }
 
-/* The ring of the kernel begins with its boot. */
+/* The kernel's ring buffer only has messages since the last boot. */
 bool shell_dmesg(const struct shell_run *run)
 {
     uint64_t boot_ns = booted_ns(run->world, run->machine), after_us;

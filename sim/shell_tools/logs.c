@@ -1,20 +1,20 @@
-/* A part's log file, with the head that the real program writes before each line. */
+/* Renders a component's log file, with the prefix that the real program writes before each line. */
 #include "sim/shell_tools/internal.h"
 
 #include "sim/server/server.h"
 #include "sim/redis/store_state.h"
 
-/* A line of the file. */
+/* A line of the log file. */
 struct written {
     uint64_t time_ns;
-    uint64_t again; /* not 0: it stands for so many repeats, the last at time_ns */
+    uint64_t again; /* If nonzero, the number of repeats, the last of which was at time_ns. */
     const char *words;
 };
 
-/* What the earlier lines of a Redis log tell of the later ones. */
+/* State that carries over from earlier lines of a Redis log. */
 struct redis_writer {
     char role;
-    uint64_t child; /* its pid; 0 none */
+    uint64_t child; /* The pid of the forked child, or 0. */
 };
 
 bool shell_has_any(const char *words, const char *list)
@@ -30,8 +30,8 @@ bool shell_has_any(const char *words, const char *list)
     return false;
 }
 
-/* Redis says its pid when it starts.  Of others only that of this life is kept, and all earlier
- * lives show the one before it. */
+/* Returns the pid that a component had at a given time. Redis logs its pid at startup. For other
+ * programs only the current pid is known, so all earlier processes show that pid minus 1. */
 uint32_t shell_pid_at(const struct world *world, uint32_t id, uint64_t time_ns)
 {
     uint32_t pid = component_pid(world, id);
@@ -78,7 +78,8 @@ static void redis_head(struct text *text, struct redis_writer *writer, uint32_t 
     SAY(text, ".{03} {} ", N(line.time_ns / MS_NS % 1000), W(warns || starts ? "#" : "*"));
 }
 
-/* Of a server, a worker or a client: Spring Boot 3's on a JVM, else a time and a level. */
+/* The prefix for a server, a worker or a client: Spring Boot 3's on a JVM, and otherwise a time
+ * and a level. */
 static void app_head(const struct world *world, uint32_t id, struct text *text, struct written line)
 {
     uint64_t stack = component_at(world, id)->kind == KIND_SERVER
@@ -115,7 +116,7 @@ static void head_add(const struct world *world, uint32_t id, struct text *text,
                      struct redis_writer *writer, struct written line)
 {
     static const struct {
-        const char *date, *rest; /* the rest takes the part of the second, and the pid */
+        const char *date, *rest; /* `rest` formats the fraction of a second and the pid. */
         uint64_t unit_ns;
     } heads[KIND_COUNT] = {[KIND_POSTGRES] = {"%Y-%m-%d %H:%M:%S", ".{03} UTC [{}] ", MS_NS},
                            [KIND_PGBOUNCER] = {"%Y-%m-%d %H:%M:%S", ".{03} UTC [{}] ", MS_NS},
@@ -138,7 +139,8 @@ static void head_add(const struct world *world, uint32_t id, struct text *text,
     }
 }
 
-/* In the order of time.  What systemd says of the part is in the journal only. */
+/* Collects the lines in time order. Messages from systemd are left out, because they appear only
+ * in the journal. */
 static size_t lines_of(const struct world *world, uint32_t id, struct written *lines)
 {
     struct log_line line;
@@ -158,7 +160,7 @@ static size_t lines_of(const struct world *world, uint32_t id, struct written *l
     return count;
 }
 
-/* A Redis that was a replica at the first line that tells of its role was one before, too. */
+/* Infers the role at the start of a Redis log from the first line that reveals a role. */
 static char first_role(const struct world *world, uint32_t id, const struct written *lines,
                        size_t count)
 {
@@ -180,8 +182,9 @@ static void field_copy(struct text *value, const char *words, const char *key, c
     text_add_bytes(value, at, strcspn(at, ends));
 }
 
-/* Redis prints all of CLIENT LIST's line for a client that it closes; the log keeps four fields.
- * A replica's age and last command follow from earlier lines.  The lab keeps no descriptors. */
+/* Redis prints the whole CLIENT LIST line for a client that it closes, but the simulator's log
+ * keeps only four fields. A replica's age and last command are derived from earlier lines. The
+ * simulator has no file descriptors. */
 static void closed_client_add(const struct world *world, uint32_t id, struct text *text,
                               const struct written *lines, size_t at)
 {
@@ -237,7 +240,7 @@ uint64_t shell_log_add(const struct world *world, uint32_t id, struct text *text
         char words[800];
         struct text line = TEXT(words);
         head_add(world, id, &line, &writer, lines[i]);
-        if (lines[i].again != 0) /* as rsyslog folds them */
+        if (lines[i].again != 0) /* Repeats are folded as rsyslog does. */
             SAY(&line, "message repeated {} times: [ {}]", N(lines[i].again), W(lines[i].words));
         else if (closes_client(lines[i].words))
             closed_client_add(world, id, &line, lines, i);

@@ -1,7 +1,7 @@
-/* The words behind a tool's name. */
+/* Parses the options and arguments of the shell tools. */
 #include "sim/shell_tools/internal.h"
 
-/* The letter that stands for a long option; 0 none. */
+/* Returns the letter of a long option, or 0 if it is unknown. */
 static char letter_of(const char *longs, const char *name, size_t bytes)
 {
     char word[40];
@@ -52,7 +52,7 @@ bool shell_number(const char *word, uint64_t most, uint64_t *number)
 
 bool shell_seconds(const char *word, uint64_t *time_ns)
 {
-    uint64_t sum_ns = 0, unit_ns = 0; /* of the next digit behind the point */
+    uint64_t sum_ns = 0, unit_ns = 0; /* Value of the next decimal place. */
     bool point = false;
     for (const char *at = word; at != NULL && *at != 0; at++) {
         uint64_t digit = (uint64_t)(*at - '0');

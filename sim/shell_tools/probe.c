@@ -1,4 +1,7 @@
-/* The network from one machine: names, what becomes of a packet, and of a connect(2). */
+/*
+ * Predicts the network's behavior from one machine: name resolution, packet delivery and
+ * connect(2).
+ */
 #include "sim/shell_tools/internal.h"
 
 #include "sim/net/dns.h"
@@ -33,7 +36,8 @@ static bool is_cut(const struct world *world, uint32_t a, uint32_t b)
     return (there && way_at(world, there)->cut) || (back && way_at(world, back)->cut);
 }
 
-/* A standby answers for a virtual address that it took over. */
+/* Returns the component that responds at an address. A standby responds for a virtual address
+ * that it has taken over. */
 static uint32_t answers_for(const struct world *world, uint32_t from, uint32_t id)
 {
     const struct component *part = component_at(world, id);
@@ -75,7 +79,8 @@ struct probe probe_begin(const struct shell_run *run)
     return (struct probe){world, stream_of(world->seed ^ world->now_ns, name, "probe"), 0};
 }
 
-/* One way, behind all that waits for the wire and for both cards.  False: it is lost. */
+/* Adds the one-way time of a packet, including the queues of the link and of both network cards.
+ * Returns false if the packet is lost. */
 static bool travels(struct probe *probe, uint32_t from, uint32_t to, uint64_t *time_ns)
 {
     const struct world *world = probe->world;
@@ -121,7 +126,7 @@ bool probe_listens(const struct world *world, uint32_t id, uint64_t port)
         return part->up && port == MONITOR_PORT;
     if (part->kind == KIND_STORE && port != component_port(world, id) &&
         store_at(world, id)->cluster == 0)
-        return false; /* the port of the cluster bus */
+        return false; /* The cluster bus port is open only in cluster mode. */
     return tcp_listens_at(world, id, port);
 }
 
@@ -131,7 +136,8 @@ static uint32_t listener_at(const struct world *world, const struct shell_host *
         return host->part;
     for (uint32_t id = 0; (id = component_next(world, id, KIND_NONE)) != 0;)
         if (lives_on(world, id, host->machine) && probe_listens(world, id, port)) {
-            /* Each of two parts of one kind on a machine has the port: a name means its own. */
+            /* Two components of one kind on a machine both have the port, and a name refers only
+             * to its own component. */
             bool twin = host->part != 0 &&
                         component_at(world, id)->kind == component_at(world, host->part)->kind &&
                         component_port(world, host->part) == port;

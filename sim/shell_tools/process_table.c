@@ -1,9 +1,12 @@
-/* What runs on a machine: Debian's own processes, the parts of the world, and the user's login. */
+/*
+ * Lists the processes of a machine: Debian's daemons, the simulated components and the user's login
+ * session.
+ */
 #include "sim/shell_tools/internal.h"
 
 #include "sim/machine/cpu_use.h"
 
-/* They take no CPU time, and their sizes are fixed. */
+/* The daemons use no CPU time and have fixed sizes. */
 static const struct process daemons[] = {
     {1, 0, "root", "Ss", "systemd", "/sbin/init", .virtual_kib = 102036, .kib = 11904},
     {2, 0, "root", "S", "kthreadd", "[kthreadd]", .kib = 0},
@@ -23,7 +26,7 @@ static const struct process daemons[] = {
 #define DAEMONS ((uint32_t)(sizeof daemons / sizeof *daemons))
 enum { LOGIN_SSHD, LOGIN_BASH, LOGIN_TOOL, LOGINS };
 
-/* A part whose memory is not simulated shows a fixed size. */
+/* A component whose memory is not simulated shows a fixed size. */
 uint64_t shell_resident(const struct world *world, uint32_t id)
 {
     unsigned kind = component_at(world, id)->kind;
@@ -71,7 +74,7 @@ void shell_part_process(const struct world *world, uint32_t id, struct process *
         W(process->name), N(component_port(world, id)));
 }
 
-/* Its pids lie between those of the last part and of the next one that is added. */
+/* The login's pids lie between those of the last component and of the next one to be added. */
 uint32_t shell_login_pid(const struct world *world, uint32_t machine)
 {
     uint32_t first = FIRST_PID;

@@ -1,4 +1,4 @@
-/* The processes of a machine: top, pgrep, w and uptime of procps 4.0. */
+/* Implements top, pgrep, w and uptime of procps 4.0. */
 #include "sim/shell_tools/internal.h"
 
 static void uptime_add(const struct world *world, uint32_t machine, struct text *text)
@@ -70,7 +70,7 @@ bool shell_pgrep(const struct shell_run *run)
         return false;
     for (struct process p = {0}; shell_process_after(run, (struct process_order){0}, &p);) {
         const char *name = options.of['f'] ? p.line : p.name;
-        if (is_word(p.state, "R+") /* itself */ ||
+        if (is_word(p.state, "R+") /* pgrep itself */ ||
             !(options.of['x'] ? is_word(name, options.rest[0])
                               : shell_has_any(name, options.rest[0])))
             continue;
@@ -84,7 +84,7 @@ bool shell_pgrep(const struct shell_run *run)
     return true;
 }
 
-/* In KiB; what is too long for its column in g. */
+/* Appends a size in KiB, or in GiB with the suffix g if it is too long for its column. */
 static void top_size(struct text *text, bool wide, uint64_t bytes)
 {
     if (bytes >> 10 < (wide ? 10000000 : 1000000))

@@ -1,10 +1,10 @@
-/* ps of procps 4.0: its usual formats, -o, -p, -C and --sort. */
+/* Implements ps of procps 4.0: its common formats, -o, -p, -C and --sort. */
 #include "sim/shell_tools/internal.h"
 
-/* What the words ask for. */
+/* The parsed arguments. */
 struct listing {
     char columns[160];
-    const char *pids, *names; /* lists with commas; NULL: any */
+    const char *pids, *names; /* Comma-separated lists, or NULL for no filter. */
     struct process_order order;
     bool all, bsd, user, full, headless;
 };
@@ -36,7 +36,7 @@ static const struct {
                       {"args command", "COMMAND", "{-27}"},
                       {"cmd", "CMD", "{-27}"}};
 
-/* The next word of a list with commas; false at its end. */
+/* Reads the next item of a comma-separated list. Returns false at the end. */
 static bool item_next(const char **list, char *word, size_t room)
 {
     size_t bytes = strcspn(*list, ",");
@@ -49,7 +49,7 @@ static bool item_next(const char **list, char *word, size_t room)
     return true;
 }
 
-/* `pid=` is the column without its head. */
+/* A trailing =, as in `pid=`, selects the column without its header. */
 static enum column column_of(char *name)
 {
     unsigned i = 0;
@@ -95,7 +95,7 @@ static void cell_add(const struct shell_run *run, const struct process *p, enum 
     shell_say(run->text, columns[column].format, &cells[column]);
 }
 
-/* Of the heads with NULL. */
+/* Appends the row of a process, or the header if `process` is NULL. */
 static void row_add(const struct shell_run *run, const char *list, const struct process *process)
 {
     struct text *text = run->text;
@@ -127,7 +127,8 @@ static bool order_read(const char *word, struct process_order *order)
     return order->by != BY_PID || column == PID;
 }
 
-/* One word of letters, with or without a dash.  *i moves on when a letter takes the next word. */
+/* Parses one group of option letters, with or without a dash. Advances *i if an option takes the
+ * next argument. */
 static bool letters_read(const struct command *words, unsigned *i, struct listing *listing)
 {
     const char *at = command_word(words, *i);

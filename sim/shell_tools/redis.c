@@ -1,4 +1,4 @@
-/* redis-cli 7.0 on a machine. */
+/* Implements redis-cli 7.0, run on a simulated machine. */
 #include "sim/shell_tools/redis.h"
 
 #include "sim/redis/replication/repl.h"
@@ -41,7 +41,7 @@ static bool command_send(const struct shell_run *run, uint32_t id, unsigned at)
     command_tail(&words, run->words, at);
     if (!only_looks(&words))
         return refuses_change(run, id, &words);
-    if (part->paused) { /* it would wait for ever */
+    if (part->paused) { /* The real redis-cli would wait forever. */
         text_add(run->text, "^C\n");
         return true;
     }
@@ -88,7 +88,7 @@ bool shell_redis_cli(const struct shell_run *run)
     if ((!mode && at >= run->words->count) ||
         (part->kind != KIND_STORE && part->kind != KIND_SENTINEL))
         return false;
-    if (!mode) /* a command in another database goes by `tell NAME -n` */
+    if (!mode) /* A command in another database needs `tell NAME -n`. */
         return !raw && is_word(database, "0") && command_send(run, id, at);
     redis_mode_run(run, id, mode, pattern, raw, database);
     return true;

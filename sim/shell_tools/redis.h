@@ -1,14 +1,15 @@
-/* What the tools ask of a store. */
+/* The Redis functions that the shell tools share. */
 #ifndef SIM_SHELL_TOOLS_REDIS_H
 #define SIM_SHELL_TOOLS_REDIS_H
 
 #include "sim/engine/world.h"
 
-/* It is a store, and answers a read or a write with an error now. */
+/* Returns whether the component is a Redis server that would now reject a read, or a write if
+ * `writes` is set. */
 bool redis_refuses(const struct world *world, uint32_t id, bool writes);
 
 struct shell_run;
-/* --latency, --scan or --bigkeys, once it is connected. */
+/* Runs --latency, --scan or --bigkeys after redis-cli has connected. */
 void redis_mode_run(const struct shell_run *run, uint32_t id, const char *mode, const char *pattern,
                     bool raw, const char *database);
 

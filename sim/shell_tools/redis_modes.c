@@ -1,4 +1,4 @@
-/* What redis-cli 7.0 does by itself: --latency, --scan and --bigkeys. */
+/* Implements the built-in modes of redis-cli 7.0: --latency, --scan and --bigkeys. */
 #include "sim/shell_tools/internal.h"
 
 #include "sim/shell_tools/redis.h"
@@ -6,7 +6,7 @@
 #define SAMPLES    100u
 #define PAGE_BYTES 32768
 
-/* The way there and back; what a PING would wait inside Redis is not counted. */
+/* Measures only the network round trip, not the time that a PING would wait inside Redis. */
 static void latency_add(const struct shell_run *run, uint32_t id)
 {
     struct probe probe = probe_begin(run);
@@ -15,8 +15,8 @@ static void latency_add(const struct shell_run *run, uint32_t id)
     for (unsigned i = 0; i < SAMPLES; i++) {
         if (probe_echo(&probe, run->machine, to, &round_ns) != PROBE_OPEN)
             continue;
-        uint64_t ms =
-            (round_ns + stream_below(&probe.draws, MS_NS)) / MS_NS; /* ticks of its clock */
+        /* Counts millisecond ticks of the client's clock. */
+        uint64_t ms = (round_ns + stream_below(&probe.draws, MS_NS)) / MS_NS;
         least = ms < least ? ms : least;
         most = ms > most ? ms : most;
         sum += ms;
@@ -39,7 +39,7 @@ struct scan {
     const struct shell_run *run;
     uint32_t id;
     const char *database;
-    bool raw; /* as into a pipe */
+    bool raw; /* Print keys unquoted, as when writing to a pipe. */
     uint64_t all, seen, name_bytes;
     struct {
         uint64_t keys, sum, most;
@@ -51,7 +51,7 @@ static void ask(const struct scan *scan, const struct command *words, struct tex
 {
     struct world *world = scan->run->world;
     struct error error;
-    struct command said; /* a Sentinel has no databases */
+    struct command said; /* A Sentinel has no databases, so -n is dropped. */
     command_tail(&said, words, component_at(world, scan->id)->kind == KIND_STORE ? 0 : 2);
     text_clear(answer);
     component_kind(world, scan->id)->tell(world, scan->id, &said, answer, &error);
@@ -101,7 +101,8 @@ static void key_weigh(struct scan *scan, const char *key)
     scan->name_bytes += strlen(key);
 }
 
-/* False: Redis refused, and that was said. */
+/* Calls `visit` for each matching key. Returns false, after printing the error, if Redis rejects
+ * SCAN. */
 static bool keys_each(struct scan *scan, const char *pattern,
                       void (*take)(struct scan *scan, const char *key))
 {
@@ -157,7 +158,7 @@ void redis_mode_run(const struct shell_run *run, uint32_t id, const char *mode, 
                     bool raw, const char *database)
 {
     struct scan scan = {.run = run, .id = id, .raw = raw, .database = database};
-    if (component_at(run->world, id)->paused) /* it would wait for ever */
+    if (component_at(run->world, id)->paused) /* The real redis-cli would wait forever. */
         text_add(run->text, "^C\n");
     else if (is_word(mode, "--latency"))
         latency_add(run, id);

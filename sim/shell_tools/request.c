@@ -1,7 +1,7 @@
 /*
- * What an HTTP request would get now.  It is followed through balancers, servers and their calls
- * by their state.  Where nothing is in its way it fares as the server's last request did, which
- * knows of queues, pools and locks.
+ * Predicts the response that an HTTP request would get now, by following it through balancers,
+ * servers and their calls in their current state. If nothing blocks the request, it gets the result
+ * of the server's last request, which reflects queues, pools and locks.
  */
 #include "sim/shell_tools/internal.h"
 
@@ -14,7 +14,8 @@
 #include "sim/shell_tools/redis.h"
 
 #define RECENT_NS (2 * SECOND_NS)
-#define HOPS_MOST 64u /* parts that one request visits: they may call each other in a circle */
+/* Components that one request may visit. They may call each other in a cycle. */
+#define HOPS_MOST 64u
 
 uint64_t probe_limit_ns(uint64_t setting_ns)
 {
@@ -59,7 +60,7 @@ static uint32_t call_status(struct probe_request *request, uint32_t id,
     return status == 200 || status == STATUS_SILENT || end != PROBE_OPEN ? status : 502;
 }
 
-/* One health indicator of /actuator/health (sim/server/http/actuator.c). */
+/* Evaluates one health indicator of /actuator/health (sim/server/http/actuator.c). */
 static uint32_t indicator_status(struct probe *probe, uint32_t id, uint32_t pool)
 {
     const struct world *world = probe->world;
@@ -108,7 +109,8 @@ static uint32_t server_refusal(const struct world *world, uint32_t id)
     return 200;
 }
 
-/* While requests queue for a thread, the last response tells better than the code what happens. */
+/* While requests queue for a thread, the last response is a better predictor than the route's
+ * code. */
 static struct shell_answer route_answer(struct probe_request *request, uint32_t id, uint32_t route)
 {
     struct probe *probe = request->probe;
@@ -146,7 +148,7 @@ static uint32_t server_status(struct probe_request *request, uint32_t id)
     for (uint32_t pool = POOL_CALLS; pool < v->calls_end; pool++) {
         const struct call_target *call = server_target(world, id, pool);
         if (call->settings.at_start || (call->settings.cached && recent))
-            continue; /* whether the cache has it, the last request knows */
+            continue; /* The last request reflects whether the cache hits. */
         uint32_t status = call_status(request, id, call);
         if (status != 200 && (!call->settings.optional || status == STATUS_SILENT))
             return status;

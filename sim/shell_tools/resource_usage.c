@@ -1,16 +1,20 @@
-/* How much of a machine is in use: free and vmstat of procps 4.0, df, and iostat of sysstat 12. */
+/*
+ * Implements the tools that show a machine's resource usage: free and vmstat of procps 4.0, df, and
+ * iostat of sysstat 12.
+ */
 #include "sim/shell_tools/internal.h"
 
 #include "sim/machine/cpu_use.h"
 
-/* The page cache keeps what was read or written, as far as the processes leave room. */
+/* The page cache holds the data that was read or written, up to the memory that processes leave
+ * free. */
 struct ram shell_ram(const struct world *world, uint32_t machine)
 {
     struct ram ram = {.total = parameter_get(world, machine, MACHINE_RAM),
                       .used = memory_used(world, machine)};
     if (ram.used > ram.total)
         ram.used = ram.total;
-    /* Fixed sizes never fill the machine: it is full only when the simulated memory is. */
+    /* Fixed sizes never fill the machine, so it is full only when the simulated memory is. */
     uint64_t fixed = shell_fixed_memory(world, machine), half = (ram.total - ram.used) / 2;
     ram.used += fixed < half ? fixed : half;
     for (uint32_t file = 0; (file = file_next(world, machine, file)) != 0;)
@@ -21,7 +25,7 @@ struct ram shell_ram(const struct world *world, uint32_t machine)
     return ram;
 }
 
-/* What the processes got is theirs; what something else on the host took is stolen. */
+/* The processes' CPU time is user time. Other load on the host is steal time. */
 struct cpu_shares shell_cpu(const struct world *world, uint32_t machine)
 {
     uint64_t cores = parameter_get(world, machine, MACHINE_CORES);
@@ -82,8 +86,8 @@ bool shell_df(const struct shell_run *run)
     return true;
 }
 
-/* [INTERVAL [COUNT]]: the lab answers at one instant, so there is one report, of the last second.
- */
+/* Checks [INTERVAL [COUNT]]. The simulator responds at a single instant, so there is only one
+ * report, which covers the last second. */
 static bool are_intervals(const struct shell_options *options)
 {
     uint64_t number;

@@ -1,7 +1,7 @@
 /*
- * What a request would get from a route now.  The lines run against the committed rows and the
- * current Redis keys, but like every shell tool this changes nothing: a write is checked and then
- * dropped, and a lock is assumed to be free.
+ * Predicts the response that a request would get from a route now. The lines run against the
+ * committed rows and the current Redis keys, but like every shell tool this changes nothing: a
+ * write is checked and then dropped, and a lock is assumed to be free.
  */
 #include "sim/shell_tools/internal.h"
 
@@ -29,7 +29,7 @@ struct dry_run {
     name_id outcome;
 };
 
-/* The request has the next id, which is also its `user`, and it asks for the first key. */
+/* The request has the next id, which is also its `user`, and its `key` is 1. */
 static struct sql_value term_value(struct dry_run *run, const struct route_term *term)
 {
     switch ((enum term_type)term->type) {
@@ -207,7 +207,7 @@ static name_id step_run(struct dry_run *run, const struct route_step *step)
     return NAME_NONE;
 }
 
-/* The first iteration of `for` stands for all of them. */
+/* Only the first iteration of `for` is run, and it represents all of them. */
 static name_id line_run(struct dry_run *run, const struct route_line *line)
 {
     struct probe *probe = run->request->probe;

@@ -1,11 +1,12 @@
-/* Services and their logs: systemctl and journalctl of systemd 252. */
+/* Implements systemctl and journalctl of systemd 252. */
 #include "sim/shell_tools/internal.h"
 
 #include "sim/redis/store_state.h"
 
 #define JOURNAL_LINES 200u
 
-/* A machine's first Redis has the unit of Debian's package; every other part has its own name. */
+/* A machine's first Redis has the unit name of Debian's package. Every other component uses its
+ * own name. */
 static const char *unit_of(const struct world *world, uint32_t id)
 {
     const struct component *part = component_at(world, id);
@@ -22,7 +23,7 @@ static bool is_packaged(const struct world *world, uint32_t id)
 
 #define REDIS_DESCRIPTION "Advanced key-value store"
 
-/* What follows a unit's name where systemd names it with its description. */
+/* Returns the description suffix that systemd prints after a unit's name. */
 static const char *title_of(const struct world *world, uint32_t id)
 {
     return is_packaged(world, id) ? " - " REDIS_DESCRIPTION : "";
@@ -38,15 +39,15 @@ static void start_line_add(struct text *text, const struct world *world, uint32_
     text_add(text, is_packaged(world, id) ? " --supervised systemd --daemonize no" : "");
 }
 
-/* --- the journal ------------------------------------------------------------------------------ */
+/* --- The journal ------------------------------------------------------------------------------ */
 
-/* What systemd says of a unit's last start and end, in place of a line of its log. */
+/* Pseudo line numbers for systemd's messages about a unit's last start and exit. */
 enum { LINE_STARTED = COMPONENT_LOG_LINES, LINE_EXITED, LINE_RESULT };
 
 struct entry {
     uint64_t time_ns;
     uint32_t id, line;
-    bool repeats; /* it stands for the repeats of the line, at the time of the last one */
+    bool repeats; /* The entry represents the line's repeats, at the time of the last one. */
 };
 
 static bool is_before(struct entry a, struct entry b)
@@ -111,10 +112,11 @@ static void entry_add(const struct shell_run *run, struct entry entry)
 
 struct wanted {
     uint64_t since_ns;
-    bool urgent; /* -p warning or worse: what a service prints is info, whatever it says */
+    bool urgent; /* -p warning or higher. Everything that a service prints has priority info. */
 };
 
-/* `last` has the newest first, and room for one more than `most`.  Returns the new count. */
+/* Inserts an entry into `last`, which is sorted newest first and has room for max_lines + 1
+ * entries. Returns the new count. */
 static size_t entry_keep(struct entry *last, size_t count, uint64_t most, struct entry entry)
 {
     size_t at = count;
@@ -124,11 +126,12 @@ static size_t entry_keep(struct entry *last, size_t count, uint64_t most, struct
     return count + (count < most);
 }
 
-/* The last lines of one part, or with 0 of all on the machine.  Returns how many. */
+/* Appends the last lines of one component, or of all components on the machine if `only` is 0.
+ * Returns their number. */
 static size_t journal_add(const struct shell_run *run, uint32_t only, uint64_t most,
                           struct wanted wanted)
 {
-    struct entry last[JOURNAL_LINES + 1]; /* the newest first */
+    struct entry last[JOURNAL_LINES + 1]; /* Newest first. */
     struct log_line line;
     size_t count = 0;
     most = most < JOURNAL_LINES ? most : JOURNAL_LINES;
@@ -158,7 +161,8 @@ static size_t journal_add(const struct shell_run *run, uint32_t only, uint64_t m
     return count;
 }
 
-/* systemd.time(7): "10 min ago", "-1h", "today", "00:04", "2026-01-01 00:04:30". */
+/* Parses a time as in systemd.time(7): "10 min ago", "-1h", "today", "00:04" or "2026-01-01
+ * 00:04:30". */
 static bool since_read(const char *words, uint64_t now_ns, uint64_t *since_ns)
 {
     const uint64_t day_ns = 86400 * SECOND_NS;
@@ -255,7 +259,8 @@ static void since_add(struct text *text, const char *label, uint64_t since_ns, u
     text_add(text, " ago\n");
 }
 
-/* format_timespan to the millisecond: 12ms, 1.500s, 2min 3.004s, 1h 2min 3s. */
+/* Appends a duration to the millisecond, like format_timespan: 12ms, 1.500s, 2min 3.004s, 1h
+ * 2min 3s. */
 static void span_add(struct text *text, const char *label, uint64_t ns)
 {
     uint64_t ms = ns / MS_NS, rest_ms = ms % 60000;
@@ -307,7 +312,7 @@ static void running_add(const struct shell_run *run, uint32_t id)
         W(unit_of(run->world, id)), N(process.pid), W(process.line));
 }
 
-/* print_status_info of systemctl-show.c */
+/* Follows print_status_info of systemctl-show.c. */
 static void status_add(const struct shell_run *run, uint32_t id)
 {
     const struct world *world = run->world;
@@ -321,7 +326,7 @@ static void status_add(const struct shell_run *run, uint32_t id)
         W(states[state].sign), W(unit_of(world, id)), W(title_of(world, id)),
         W(is_packaged(world, id) ? "lib" : "etc"), W(unit_of(world, id)), W(states[state].active),
         W(states[state].detail));
-    if (part->life == 0) { /* it never ran */
+    if (part->life == 0) { /* The service has never run. */
         text_add_char(run->text, '\n');
         return;
     }
@@ -349,7 +354,7 @@ static void status_add(const struct shell_run *run, uint32_t id)
     journal_add(run, id, 10, (struct wanted){0});
 }
 
-/* With the settings of its restarts as they are now. */
+/* Prints the unit file, with the current restart settings. */
 static void unit_file_add(const struct shell_run *run, uint32_t id)
 {
     static const char *const keys[] = {[RESTART_WHEN] = "Restart=", [RESTART_SEC] = "RestartSec="};
@@ -407,7 +412,7 @@ static void machine_status_add(const struct shell_run *run)
         }
 }
 
-/* `only`: a state, or NULL. */
+/* `only` is the state to list, or NULL for no filter. */
 static void units_add(const struct shell_run *run, const char *only, bool all)
 {
     static const char *const subs[] = {"running", "auto-restart", "failed", "dead"};

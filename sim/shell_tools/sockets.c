@@ -1,4 +1,7 @@
-/* Sockets and the network card: netstat of net-tools 2.10; ss, nstat and ip of iproute2 6.1. */
+/*
+ * Implements the tools for sockets and network interfaces: netstat of net-tools 2.10, and ss, nstat
+ * and ip of iproute2 6.1.
+ */
 #include "sim/shell_tools/internal.h"
 
 #include "sim/net/tcp/tcp_tell.h"
@@ -17,7 +20,8 @@ static void socket_pass(void *user, const struct ss_row *row)
     shell_number(row->words[SS_LOCAL_PORT], 65535, &port);
     if (port == 9100 && component_at(sockets->world, row->owner)->kind != KIND_MACHINE &&
         component_port(sockets->world, row->owner) != 9100) {
-        /* The lab counts a monitor's ports for each part, but here all end at one exporter. */
+        /* The simulator numbers a monitor's ports per component, but here all connections go to
+         * one exporter. */
         struct ss_row own = *row;
         if (is_word(row->words[SS_STATE], "LISTEN"))
             return;
@@ -30,7 +34,8 @@ static void socket_pass(void *user, const struct ss_row *row)
         sockets->take(sockets->user, row);
 }
 
-/* With sshd, the user's login and the page of a monitor, which no part connects to. */
+/* Visits the machine's sockets, adding those that no component connects to: sshd, the user's
+ * login and a monitor's web port. */
 static void sockets_each(const struct shell_run *run, const char *filter, row_taker *take,
                          void *user)
 {
@@ -62,7 +67,7 @@ static bool is_login(const struct world *world, const struct ss_row *row)
     return is_sshds(world, row) && is_word(row->words[SS_STATE], "ESTAB");
 }
 
-/* The exporter answers the monitor, whichever part it is asked about. */
+/* The exporter serves all scrapes, whichever component they are about. */
 static bool is_exporters(const struct world *world, const struct ss_row *row)
 {
     return component_at(world, row->owner)->kind == KIND_MACHINE ||
@@ -103,7 +108,7 @@ static void netstat_row(void *user, const struct ss_row *row)
     SAY(&TEXT(peer), "{}{}", W(row->words[SS_PEER]), W(row->words[SS_PEER_PORT]));
     struct text text = TEXT(name);
     for (state = is_word(state, "ESTAB") ? "ESTABLISHED" : state; *state != 0; state++)
-        if (*state != '-' || state[1] > '9') /* FIN-WAIT-1 is FIN_WAIT1 */
+        if (*state != '-' || state[1] > '9') /* FIN-WAIT-1 becomes FIN_WAIT1. */
             text_add_char(&text, (char)(*state == '-' ? '_' : *state));
     SAY(netstat->run->text, "tcp   {6} {6} {-23} {-23} {-11}", W(row->words[SS_RECV]),
         W(listens ? "0" : row->words[SS_SEND]), W(local), W(peer), W(name));
@@ -139,9 +144,10 @@ struct ss_table {
     struct text *text;
     bool processes;
     size_t width[SS_COLUMNS];
-    unsigned descriptor; /* the lab keeps none: they are counted as they are listed */
-    unsigned exporters;  /* the same, of node_exporter */
-    unsigned first;      /* a filter for one state leaves the column out */
+    /* The simulator has no descriptors, so they are numbered in listing order. */
+    unsigned descriptor;
+    unsigned exporters; /* The same for node_exporter. */
+    unsigned first;     /* First column. A filter for one state omits the State column. */
 };
 
 static void widen(void *user, const struct ss_row *row)

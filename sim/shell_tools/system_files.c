@@ -1,4 +1,4 @@
-/* The files under /proc and /etc that the lab can fill. */
+/* Generates the files under /proc and /etc that the simulator can provide. */
 #include "sim/shell_tools/internal.h"
 
 #include "sim/net/way.h"
@@ -73,7 +73,7 @@ static void status_add(struct text *text, const struct process *p)
             N(p->kib));
 }
 
-/* `path` is what follows /proc/, and begins with a digit. */
+/* `path` is the part after /proc/, and begins with a digit. */
 static enum found process_file_add(const struct shell_run *run, const char *path)
 {
     size_t digits = strspn(path, "0123456789");
@@ -101,7 +101,7 @@ enum found shell_system_file(const struct shell_run *run, const char *path)
     } files[] = {{"/etc/hosts", hosts_add},        {"/etc/hostname", hostname_add},
                  {"/etc/os-release", release_add}, {"/proc/loadavg", shell_loadavg},
                  {"/proc/meminfo", meminfo_add},   {"/proc/net/dev", devices_add}};
-    static const char debian[] = /* how the names in its /etc begin */
+    static const char debian[] = /* Prefixes of names that exist in Debian's /etc. */
         "/passwd|/group|/shadow|/resolv.conf|/nsswitch|/fstab|/sysctl|/security/|/systemd/|/ssh/|"
         "/cron|/default/|/network|/apt/|/issue|/debian_version|/timezone|/services|/profile|"
         "/environment|/logrotate|/haproxy/|/nginx/|/prometheus/|/postgresql/|/mysql/|/rabbitmq/";

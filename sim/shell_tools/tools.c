@@ -1,4 +1,4 @@
-/* Finds the tool that the first word names. */
+/* Dispatches a command to the shell tool that its first word names. */
 #include "sim/shell_tools/tools.h"
 
 #include "sim/shell_tools/internal.h"

@@ -1,4 +1,6 @@
-/* `tell MACHINE WORDS`: the tools of Debian 12.  They read the world and change nothing. */
+/*
+ * `tell MACHINE WORDS` runs the shell tools of Debian 12. They read the world and change nothing.
+ */
 #ifndef SIM_SHELL_TOOLS_TOOLS_H
 #define SIM_SHELL_TOOLS_TOOLS_H
 

@@ -1,16 +1,19 @@
-/* The sessions of people: one statement each, and then they stay or go. */
+/*
+ * Implements interactive admin sessions. Each runs one statement, and then either keeps its
+ * transaction open or disconnects.
+ */
 #include "sim/sql/admin_session.h"
 
 #include "sim/sql/sql.h"
 
 #define SOCKET_OF_POSTGRES "\"/var/run/postgresql/.s.PGSQL.5432\""
 
-/* In `persons`, at the place of the session. */
+/* Stored in `persons`, at the session's index. */
 struct admin_session {
-    uint32_t pid; /* 0: nobody */
+    uint32_t pid; /* 0 if the slot is free. */
     uint16_t type, table;
-    uint16_t error; /* of the last answer */
-    uint8_t holds;  /* 1: the statement is answered, the transaction open */
+    uint16_t error; /* From the last response. */
+    uint8_t holds;  /* 1 if the statement has finished and the transaction is open. */
     uint8_t commits;
 };
 
@@ -38,7 +41,7 @@ void admin_session_error_add(struct text *text, const struct world *world, uint3
     text_add_char(text, '\n');
 }
 
-/* SQL_FINE: nobody listens. */
+/* Appends the client's connection error. SQL_FINE means that the server is not listening. */
 static void refusal_add(struct text *text, const struct world *world, uint32_t id,
                         enum sql_error why)
 {
@@ -167,7 +170,7 @@ void admin_session_event(struct world *world, uint32_t id, const struct event *e
     if (person == NULL || person->pid != pid)
         return;
     if (sql_session(world, sql_of(world, id), session)->pid != pid) {
-        person->pid = 0; /* it was ended without a word */
+        person->pid = 0; /* The session was ended without a response. */
     } else if (person->holds) {
         const struct message commit = sql_message(sql_dialect_of(world, id), SQL_COMMIT);
         person->holds = 0;

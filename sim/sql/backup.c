@@ -1,23 +1,24 @@
 /*
- * Files on their way between a database and a machine, piece by piece: CPU, then the line, then the
- * disk.  No process runs at the other end, so the pieces are no TCP segments: they take the time
- * that the line's latency and bandwidth give them, and stand still while it is cut.
+ * Transfers backup files between a database and a machine in chunks. Each chunk takes CPU time,
+ * then network time, then disk time. No process runs at the other end, so the chunks are not TCP
+ * segments. They take the time that the link's latency and bandwidth imply, and they stall while
+ * the link is cut.
  */
 #include "sim/sql/replica_state.h"
 
 #include "sim/machine/machine.h"
 #include "sim/net/way.h"
 
-#define DUMP_SPEED   100000000ull  /* bytes of rows a second of CPU */
-#define PLAIN_SPEED  1000000000ull /* the same of files that are only copied */
-#define BEGIN_NS     (100 * MS_NS) /* the tool starts, and reads the catalog */
+#define DUMP_SPEED   100000000ull  /* Bytes of rows per second of CPU. */
+#define PLAIN_SPEED  1000000000ull /* The same for files that are only copied. */
+#define BEGIN_NS     (100 * MS_NS) /* Time for the tool to start and read the catalog. */
 #define LOOK_NS      (10 * MS_NS)
-#define PATIENCE_NS  (900 * SECOND_NS) /* of TCP with a silent peer */
-#define BACKUPS_KEPT 30u               /* of one database and kind on one machine */
+#define PATIENCE_NS  (900 * SECOND_NS) /* How long TCP waits for an unresponsive peer. */
+#define BACKUPS_KEPT 30u               /* Per database, backup kind and machine. */
 
 _Static_assert(sizeof(struct backup_label) == sizeof((struct file *)0)->mark, "it fills them");
 
-/* --- the files -------------------------------------------------------------------------------- */
+/* --- Backup files ----------------------------------------------------------------------------- */
 
 uint32_t backup_next(const struct world *world, uint32_t machine, uint32_t file,
                      struct backup_label *label)
@@ -76,7 +77,7 @@ uint32_t backup_shown(const struct world *world, uint32_t id)
     return place;
 }
 
-/* --- jobs ------------------------------------------------------------------------------------- */
+/* --- Jobs ------------------------------------------------------------------------------------- */
 
 static struct job *job_at(const struct world *world, uint32_t id, uint32_t i)
 {
@@ -154,7 +155,7 @@ void jobs_gone(struct world *world, uint32_t id)
             job_end(world, id, i, "server closed the connection unexpectedly");
 }
 
-/* The file at the other machine; 0: it is not there, or the machine is off. */
+/* Returns the job's file on the remote machine, or 0 if it is missing or the machine is off. */
 static uint32_t far_file(const struct world *world, const struct job *job)
 {
     const struct component *machine = component_at(world, job->machine);
@@ -163,7 +164,7 @@ static uint32_t far_file(const struct world *world, const struct job *job)
     return file_find(world, job->machine, job->name);
 }
 
-/* NULL, or why the piece that came is not in its file. */
+/* Writes the chunk that has arrived to its file. Returns an error message, or NULL on success. */
 static const char *piece_write(struct world *world, struct job *job, uint32_t file)
 {
     uint64_t written;
@@ -189,7 +190,7 @@ static uint64_t piece_cost_ns(const struct world *world, uint32_t id, struct job
     return job->piece * SECOND_NS / (plain ? PLAIN_SPEED : speed);
 }
 
-/* False if the dump has failed, or has to wait for a table. */
+/* Returns false if the dump has failed or has to wait for a table lock. */
 static bool has_tables(struct world *world, uint32_t id, uint32_t i)
 {
     struct job *job = job_at(world, id, i);
@@ -226,7 +227,7 @@ void job_step(struct world *world, uint32_t id, uint32_t i)
     }
 }
 
-/* TIME_NEVER: the line is cut. */
+/* Returns the time to transfer `bytes`, or TIME_NEVER if the link is cut. */
 static uint64_t line_ns(struct world *world, uint32_t from, uint32_t to, uint64_t bytes)
 {
     if (from == to)
@@ -238,7 +239,7 @@ static uint64_t line_ns(struct world *world, uint32_t from, uint32_t to, uint64_
     return values[LINK_LATENCY] + bytes * 8 * SECOND_NS / values[LINK_BANDWIDTH];
 }
 
-/* What is not in the page cache comes from the disk. */
+/* Returns the time that a restore needs to read a chunk that is not in the page cache. */
 static uint64_t read_ns(const struct world *world, const struct job *job, uint32_t file)
 {
     if (job->kind != JOB_RESTORE || file_cold(world, file) <= job->moved)
@@ -265,7 +266,7 @@ void job_worked(struct world *world, uint32_t id, uint32_t i)
         job_end(world, id, i, "could not transfer the file: Connection timed out");
 }
 
-/* --- dump, base-backup ------------------------------------------------------------------------ */
+/* --- The `dump` and `base-backup` commands ---------------------------------------------------- */
 
 void backup_begin(struct world *world, uint32_t id, enum backup_kind kind, uint32_t machine,
                   unsigned lock)
@@ -284,12 +285,12 @@ void backup_begin(struct world *world, uint32_t id, enum backup_kind kind, uint3
         return;
     }
     if (file_find(world, machine, job.name) != 0)
-        return; /* one of this instant is under way */
+        return; /* A backup with this timestamp is already in progress. */
     bool serves = db->phase == SQL_UP;
     job.plain_bytes = kind == BACKUP_BASE ? job.bytes : 0;
     if (serves)
         job.tip = vault_keep(world, id, backup_shown(world, id));
-    /* The shell makes the file before the tool connects. */
+    /* The shell creates the file before the tool connects. */
     if (backup_file(world, id, &job) != 0 && serves &&
         dump_locks_open(world, id, &job.locks) == SQL_FINE)
         job_add(world, id, &job);

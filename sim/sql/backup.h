@@ -1,7 +1,7 @@
 /*
- * Backups of a database: dumps, base backups, the archive of its log, and the way back.
+ * Database backups: dumps, base backups, log archiving and restores.
  *
- * They are files of the machine that they are on, so they outlive their database.
+ * Backups are files that belong to the machine that stores them, so they outlive their database.
  */
 #ifndef SIM_SQL_BACKUP_H
 #define SIM_SQL_BACKUP_H
@@ -11,8 +11,8 @@
 
 enum backup_kind { BACKUP_DUMP = 1, BACKUP_BASE, BACKUP_ARCHIVE };
 
-/* Begins a dump or a base backup.  As with cron, only the log tells of a failure.  `lock` is the
- * lock_mode in which it holds the tables, or 0. */
+/* Starts a dump or a base backup. As with cron, a failure appears only in the log. `lock` is the
+ * lock_mode in which the backup locks the tables, or 0. */
 void backup_begin(struct world *world, uint32_t id, enum backup_kind kind, uint32_t machine,
                   unsigned lock);
 
@@ -28,20 +28,21 @@ enum sql_error dump_locks_advance(struct world *world, uint32_t id, struct dump_
                                   uint64_t percent_done, bool *waits);
 void dump_locks_close(struct world *world, uint32_t id, const struct dump_locks *locks);
 
-/* Where archive_to says; else the database's own. */
+/* Returns the machine that archive_to names, or else the database's own. */
 uint32_t backup_archive_machine(const struct world *world, uint32_t id);
 
 struct restore_wish {
-    bool with_log;     /* and the archived or binary log behind the backup */
-    uint32_t machine;  /* that has the backup; 0: any */
-    uint64_t until_ns; /* TIME_NEVER: as far as it goes */
+    bool with_log;     /* Also replay the archived WAL or binary log that follows the backup. */
+    uint32_t machine;  /* The machine that has the backup, or 0 for any. */
+    uint64_t until_ns; /* TIME_NEVER replays as far as possible. */
 };
-/* Begins a restore, now or when the database has started; `answer` says from which file and to
- * which time.  False: there is no whole backup. */
+/* Starts a restore, now or once the database has started. `answer` receives the file and the
+ * point in time that will be restored. Returns false if there is no complete backup. */
 bool backup_restore(struct world *world, uint32_t id, const struct restore_wish *wish,
                     struct text *answer);
 bool backup_restores(const struct world *world, uint32_t id);
-/* A standby takes a new copy of its primary, and drops what it has when the copy is whole. */
+/* Makes a standby take a new full copy of its primary. It drops its old data when the copy is
+ * complete. */
 void backup_copy_anew(struct world *world, uint32_t id);
 
 /* The `count_backed_up` of a database's struct ledger_keeper (backup_scan.c). */
@@ -51,7 +52,7 @@ uint64_t backup_count_restorable_writes(const struct world *world, uint32_t memb
 /* pg_stat_archiver */
 struct archiver_row {
     uint64_t archived, failed;
-    uint64_t archived_ns, failed_ns; /* the last time; 0: never */
+    uint64_t archived_ns, failed_ns; /* Time of the last success and failure, or 0. */
 };
 struct archiver_row backup_archiver(const struct world *world, uint32_t id);
 

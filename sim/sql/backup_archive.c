@@ -1,14 +1,14 @@
 /*
- * PostgreSQL's archiver: full segments of the WAL go to another machine.  Segments that follow one
- * another there are one file, as a directory of them would be.
+ * Implements PostgreSQL's archiver, which copies full WAL segments to another machine. Consecutive
+ * segments are stored there as one file, which stands in for a directory of segments.
  */
 #include "sim/sql/replica_state.h"
 
 #include "sim/machine/machine.h"
 
 #define SEGMENT_BYTES (16 * 1024 * 1024ull)
-#define TRIES         3u               /* NUM_ARCHIVE_RETRIES of pgarch.c, a second apart; */
-#define REST_NS       (60 * SECOND_NS) /* then PGARCH_AUTOWAKE_INTERVAL */
+#define TRIES         3u               /* NUM_ARCHIVE_RETRIES of pgarch.c, one second apart. */
+#define REST_NS       (60 * SECOND_NS) /* PGARCH_AUTOWAKE_INTERVAL, after those tries. */
 
 uint32_t backup_archive_machine(const struct world *world, uint32_t id)
 {
@@ -47,7 +47,8 @@ void archive_ended(struct world *world, uint32_t id, const struct job *job, bool
     archive_look(world, id);
 }
 
-/* The file that ends where the next segment begins; else a new one.  False: there is no room. */
+/* Selects the archive file that ends where the next segment begins, or creates one. Returns
+ * false if there is no room. */
 static bool file_choose(struct world *world, uint32_t id, struct job *job)
 {
     const struct sql *db = sql_of(world, id);
@@ -60,7 +61,7 @@ static bool file_choose(struct world *world, uint32_t id, struct job *job)
             vault_common_with_log(world, label.tip, id) != count ||
             (count == 0 ? label.first_lsn : sql_lsn(world, db, count)) != lsn)
             continue;
-        file_truncate(world, file, label.bytes); /* a segment that did not get whole */
+        file_truncate(world, file, label.bytes); /* Drop an incomplete segment. */
         text_add(&name, file_at(world, file)->name);
         job->offset = label.bytes;
         return true;
@@ -71,7 +72,7 @@ static bool file_choose(struct world *world, uint32_t id, struct job *job)
     return backup_file(world, id, job) != 0;
 }
 
-/* The last place of the segment that is due; 0: none is. */
+/* Returns the last log position of the segment that is due for archiving, or 0 if none is due. */
 static uint32_t segment_due(const struct world *world, uint32_t id)
 {
     const struct sql *db = sql_of(world, id);
@@ -98,14 +99,14 @@ void archive_look(struct world *world, uint32_t id)
     if (!db->set.archive_mode || db->replication.standby || db->phase != SQL_UP || archiver->busy ||
         world->now_ns < archiver->retry_ns)
         return;
-    /* It was switched on later: what is removed stays out. */
+    /* If archiving was enabled late, WAL that has already been removed is skipped. */
     uint64_t oldest_lsn = sql_lsn(world, db, sql_log_oldest(world, id) - 1);
     if (archiver->lsn < oldest_lsn)
         archiver->lsn = oldest_lsn;
     uint32_t place = segment_due(world, id);
     if (place == 0)
         return;
-    /* One that is cut short has its 16 MB all the same. */
+    /* A segment that is switched early still takes 16 MB. */
     struct job job = {.kind = JOB_ARCHIVE,
                       .machine = backup_archive_machine(world, id),
                       .tip = vault_keep(world, id, place),

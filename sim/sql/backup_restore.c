@@ -1,4 +1,7 @@
-/* The way back: which backup is taken, how far the log behind it reaches, and what it replaces. */
+/*
+ * Restores a database: chooses the backup, finds how far the log continues it, and replaces the
+ * data.
+ */
 #include "sim/sql/replica_state.h"
 
 #include "sim/machine/machine.h"
@@ -7,7 +10,7 @@ struct choice {
     struct backup_label label;
     uint32_t file;
     uint32_t rank;
-    uint32_t broken; /* the newest that is not whole */
+    uint32_t broken; /* The newest incomplete backup. */
 };
 
 static bool can_be_read(const struct world *world, uint32_t machine)
@@ -26,9 +29,10 @@ static uint64_t time_of(const struct world *world, struct tip tip)
     return tip.count == 0 ? 0 : vault_record(world, tip, tip.count)->time_ns;
 }
 
-/* --- the backup ------------------------------------------------------------------------------- */
+/* --- Choosing the backup ---------------------------------------------------------------------- */
 
-/* The newest; but one of the database or its copies before one of another. */
+/* Picks the newest backup, but prefers one of this database or its replicas to one of another
+ * database. */
 static void choose_on(const struct world *world, uint32_t id, const struct restore_wish *wish,
                       uint32_t machine, struct choice *choice)
 {
@@ -48,9 +52,9 @@ static void choose_on(const struct world *world, uint32_t id, const struct resto
     }
 }
 
-/* --- the log behind it ------------------------------------------------------------------------ */
+/* --- The log that follows the backup ---------------------------------------------------------- */
 
-/* A stretch of log that can be read: an archive, or the files of a database. */
+/* A readable range of the log, in an archive or in a database's own files. */
 struct stretch {
     struct tip tip;
     uint64_t first_lsn;
@@ -64,7 +68,7 @@ static void stretch_add(struct world *world, struct vector *stretches, struct ti
         *stretch = (struct stretch){tip, first_lsn};
 }
 
-/* The binary log; of PostgreSQL what pg_wal has that is not in the archive yet. */
+/* Adds the binary log or, for PostgreSQL, the WAL in pg_wal that may not have been archived yet. */
 static void own_log_add(struct world *world, uint32_t id, struct vector *stretches)
 {
     const struct sql *db = sql_of(world, id);
@@ -95,7 +99,7 @@ static void stretches_find(struct world *world, uint32_t id, const struct backup
     }
 }
 
-/* How far the stretches lead from the backup towards a tip, without a gap. */
+/* Returns how far the ranges continue the log from `from` toward `to` without a gap. */
 static struct tip reach(const struct world *world, const struct vector *stretches, struct tip from,
                         struct tip to)
 {
@@ -115,7 +119,8 @@ static struct tip reach(const struct world *world, const struct vector *stretche
     return from;
 }
 
-/* After an earlier restore there are several histories: the one that comes closest to the time. */
+/* After an earlier restore there are several histories. Returns the tip that comes closest to
+ * the target time. */
 static struct tip furthest(struct world *world, uint32_t id, const struct backup_label *base,
                            uint64_t until_ns)
 {
@@ -133,7 +138,7 @@ static struct tip furthest(struct world *world, uint32_t id, const struct backup
     return best;
 }
 
-/* --- restoring -------------------------------------------------------------------------------- */
+/* --- Restoring -------------------------------------------------------------------------------- */
 
 static void file_words(struct text *text, const struct world *world, uint32_t file)
 {
@@ -188,7 +193,8 @@ void restore_begin(struct world *world, uint32_t id, const struct job *job)
     sql_shut(world, id);
 }
 
-/* Files bring their system along and begin a new timeline; a dump is only statements. */
+/* A base backup brings its system identifier and starts a new timeline. A dump is only
+ * statements. */
 static void lineage_after(struct world *world, uint32_t id, const struct job *job)
 {
     struct lineage *lineage = &copies_of(world, id)->lineage;

@@ -1,5 +1,5 @@
 /*
- * The writes that a crash took from a database, but that a restore would bring back.
+ * Counts the writes that a database lost in a crash but that a restore would bring back.
  *
  * Unlike a restore, this also reads the disks of hosts that are switched off, since they survive.
  */
@@ -12,7 +12,7 @@ struct backup_cursor {
     struct backup_label label;
 };
 
-/* Advances to the next backup file on any host that has all its bytes; starts with zeroes. */
+/* Advances to the next complete backup file on any host. The cursor starts zeroed. */
 static bool find_next_backup(const struct world *world, struct backup_cursor *cursor)
 {
     for (;;) {

@@ -1,7 +1,7 @@
 /*
- * The records that backups hold, each once for the whole world: a nightly dump costs only the rows
- * of its day.  A line goes on from a place of another line, as a log does after a crash or a
- * promotion.
+ * Stores the log records that backups contain, once for the whole simulation, so a nightly dump
+ * costs only the rows of its day. The records form branches (struct line). A branch continues from
+ * a position of another branch, as a log does after a crash or a promotion.
  */
 #include "sim/sql/replica_state.h"
 
@@ -24,7 +24,8 @@ const struct sql_record *vault_record(const struct world *world, struct tip tip,
                            sizeof(struct sql_record));
 }
 
-/* With `other`, or else with the database's log. */
+/* Returns the length of the prefix that `tip` shares with the log of `db`, or with `other` if
+ * `db` is NULL. */
 static uint32_t common(const struct world *world, struct tip tip, struct tip other,
                        const struct sql *db)
 {
@@ -65,7 +66,7 @@ struct tip vault_until(const struct world *world, struct tip tip, uint64_t time_
     return (struct tip){tip.line, low};
 }
 
-/* A line that ends at the tip; 0: the region is full. */
+/* Returns a branch that ends at the tip, creating one if needed, or 0 if the region is full. */
 static uint32_t line_behind(struct world *world, struct tip tip)
 {
     const struct line *old = tip.line == 0 ? NULL : line_at(world, tip.line);

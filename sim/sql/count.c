@@ -1,5 +1,6 @@
 /*
- * SELECT COUNT(*) over a whole table, with a condition on the value or with a locking clause.
+ * Executes SELECT COUNT(*) over a whole table, with a condition on the value or with a locking
+ * clause.
  *
  * InnoDB searches the index of a foreign key, and otherwise scans the table. PostgreSQL creates no
  * such index, and locks only the matching rows, so its count never blocks an insert.
@@ -44,7 +45,7 @@ static struct lock_target searched_values(const struct statement *st)
     return range;
 }
 
-/* --- without row locks ------------------------------------------------------------------------ */
+/* --- Without row locks ------------------------------------------------------------------------ */
 
 uint64_t count_matching_rows(const struct row_view *view, const struct sql_expression *where)
 {
@@ -104,14 +105,14 @@ static uint64_t count_visible_rows(const struct statement *st)
     return count_matching_rows(&view, &st->query->where);
 }
 
-/* --- with row locks --------------------------------------------------------------------------- */
+/* --- With row locks --------------------------------------------------------------------------- */
 
 static bool row_precedes(struct row_id row, struct row_id other)
 {
     return row.key < other.key || (row.key == other.key && row.serial < other.serial);
 }
 
-/* InnoDB also meets a row that matches only through another transaction's uncommitted change. */
+/* InnoDB also visits a row that matches only through another transaction's uncommitted change. */
 static void candidate_add(const struct statement *st, struct vector *candidates, struct row_id row)
 {
     const struct sql_expression *where = &st->query->where;

@@ -1,4 +1,7 @@
-/* The search for a cycle of sessions that wait for each other, and the choice of its victim. */
+/*
+ * Detects deadlocks by searching for a cycle of sessions that wait for each other, and chooses the
+ * victim.
+ */
 #include "sim/sql/lock_queue.h"
 
 /* A session that is queued for PostgreSQL's tuple lock also waits for those ahead of it. */
@@ -30,8 +33,9 @@ static struct locker *search_add(const struct lock_set *set, struct locker *last
     return found;
 }
 
-/* Whoever stands in a line waits, in the end, for those who have the lock.  Goes that way from
- * `start`; returns who waits for `start` in a circle, from where `from` leads back.  0: none. */
+/* A session in a lock queue ultimately waits for the lock's holders. Follows those edges from
+ * `start`, breadth first. Returns the session that closes the cycle by waiting for `start`, or 0
+ * if there is no cycle. The `from` links lead from that session back to `start`. */
 uint32_t circle_find(const struct lock_set *set, uint32_t start)
 {
     struct locker *last = locker_at(set, start);
@@ -51,7 +55,7 @@ uint32_t circle_find(const struct lock_set *set, uint32_t start)
         if (blocker != 0 || thing->search == search)
             continue;
         const uint32_t modes = modes_awaited(set, wanted);
-        /* The start may hold this itself, and other waiters may wait for other holders. */
+        /* `start` may hold this lock itself, and other waiters may wait for other holders. */
         if (session != start && (thing->holders.modes & ~modes) == 0 && thing->row != LOCK_GAPS)
             thing->search = search;
         for (uint32_t c = thing->holders.first; c != 0; c = claim_at(set, c)->next) {

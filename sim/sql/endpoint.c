@@ -1,4 +1,7 @@
-/* The kind `endpoint`: its health checks, its admin commands and its tables. */
+/*
+ * Implements the component kind `endpoint`: its health checks, admin commands, parameters and
+ * metrics.
+ */
 #include "sim/sql/endpoint.h"
 
 #include <string.h>
@@ -26,7 +29,7 @@ static const struct error_code
         "스위치오버는 프라이머리가 정상일 때만 가능합니다. `tell {0} failover`를 사용하세요"}}};
 /* clang-format on */
 
-/* --- health checks ---------------------------------------------------------------------------- */
+/* --- Health checks ---------------------------------------------------------------------------- */
 
 static struct endpoint_node *node_named(struct endpoint *endpoint, const char *name)
 {
@@ -152,7 +155,7 @@ static void endpoint_socket(struct world *world, uint32_t id, uint32_t socket,
         disconnect(world, id, node);
 }
 
-/* --- the process ------------------------------------------------------------------------------ */
+/* --- The process ------------------------------------------------------------------------------ */
 
 static void endpoint_start(struct world *world, uint32_t id)
 {
@@ -198,7 +201,7 @@ static bool endpoint_check(struct world *world, uint32_t id, const uint64_t *val
            error_set(error, &busy, DNS_TO, component_at(world, id)->name);
 }
 
-/* --- admin commands and metrics --------------------------------------------------------------- */
+/* --- Admin commands and metrics --------------------------------------------------------------- */
 
 /* Counts the sessions of a database that callers opened through the endpoint and still hold. */
 static uint64_t connections_to(const struct world *world, uint32_t id, uint32_t database)

@@ -27,7 +27,7 @@ enum endpoint_phase {
     ENDPOINT_PROMOTING    /* The candidate replays what it has received. */
 };
 
-/* The primary or one of its replicas.  It is known by name, because it may be removed. */
+/* The primary or one of its replicas. It is identified by name, because it may be removed. */
 struct endpoint_node {
     char name[NAME_BYTES]; /* An empty name marks a free slot. */
     uint64_t check_ns;     /* The start of the check in flight. */
@@ -35,9 +35,9 @@ struct endpoint_node {
     uint64_t system;       /* The system identifier of its data when it last was healthy. */
     uint32_t socket;
     uint8_t logged_in, checking, silent;
-    uint8_t healthy;   /* It responded to the last check that has had a full interval. */
-    uint8_t repoint;   /* It has yet to be pointed at the new primary. */
-    uint8_t rejoining; /* It has been, but has not streamed from that primary yet. */
+    uint8_t healthy;   /* The node responded to the last check that has had a full interval. */
+    uint8_t repoint;   /* The node has yet to be pointed at the new primary. */
+    uint8_t rejoining; /* The node was repointed, but has not streamed from the new primary yet. */
 };
 
 struct endpoint {
@@ -64,15 +64,17 @@ static inline uint32_t endpoint_database(const struct world *world,
     return id != 0 && sql_is_database(component_at(world, id)->kind) ? id : 0;
 }
 
-/* Whether the database is the endpoint's target, or replicates it directly or in a cascade. */
+/* Returns whether the database is the endpoint's target, or replicates it directly or in a
+ * cascade. */
 bool failover_covers(const struct world *world, uint32_t id, uint32_t database);
-/* The healthy replica that has received the most, or the one with this name unless it is "". */
+/* Returns the healthy replica that has received the most, or the one with this name unless it is
+ * "". */
 struct endpoint_node *failover_candidate(const struct world *world, uint32_t id, const char *name);
 /* A planned promotion first stops writes and waits for the candidate to catch up. */
 void failover_begin(struct world *world, uint32_t id, struct endpoint_node *candidate,
                     bool planned);
 void failover_tick(struct world *world, uint32_t id);
-/* Whether the primary came back with an empty disk while a replica still has its data. */
+/* Returns whether the primary came back with an empty disk while a replica still has its data. */
 bool failover_is_wiped(const struct world *world, uint32_t id, const struct endpoint_node *node);
 void failover_responded(struct world *world, uint32_t id, struct endpoint_node *node);
 

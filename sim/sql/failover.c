@@ -1,4 +1,4 @@
-/* The failover manager's decisions: which replica to promote, and how the others rejoin. */
+/* Makes the failover manager's decisions: which replica to promote, and how the others rejoin. */
 #include "sim/sql/backup.h"
 #include "sim/sql/endpoint.h"
 #include "sim/sql/replica_state.h"
@@ -69,7 +69,7 @@ bool failover_is_wiped(const struct world *world, uint32_t id, const struct endp
     return node->system != 0 && heir != NULL && heir->system == node->system;
 }
 
-/* --- the old primary and the other replicas --------------------------------------------------- */
+/* --- The old primary and the other replicas --------------------------------------------------- */
 
 /* PostgreSQL lets an open transaction commit after the setting changes, so its sessions end. */
 static void fence(struct world *world, uint32_t id, uint32_t primary)
@@ -126,7 +126,7 @@ static void rejoin(struct world *world, uint32_t id, struct endpoint_node *node,
     }
 }
 
-/* --- promotion -------------------------------------------------------------------------------- */
+/* --- Promotion -------------------------------------------------------------------------------- */
 
 static void enter(struct world *world, uint32_t id, enum endpoint_phase phase)
 {

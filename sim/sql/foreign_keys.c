@@ -1,6 +1,7 @@
 /*
- * Foreign keys. Both databases change the row first and check afterwards, so the row is locked
- * while the check waits. InnoDB also has an index on the child's value, and locks its entries.
+ * Checks foreign keys. Both databases change the row first and check afterwards, so the row is
+ * locked while the check waits. InnoDB also has an index on the child's value, and locks its
+ * entries.
  */
 #include "sim/sql/lock_queue.h"
 #include "sim/sql/query_state.h"
@@ -43,7 +44,7 @@ static enum sql_error parent_lock(const struct statement *st, int64_t key)
     return row_read(&view, row).type != SQL_NULL ? SQL_FINE : SQL_NO_PARENT_ROW;
 }
 
-/* --- the children of a deleted row ------------------------------------------------------------ */
+/* --- The children of a deleted row ------------------------------------------------------------ */
 
 static bool has_value(const struct row_view *view, struct row_id row, int64_t value)
 {
@@ -88,8 +89,8 @@ static bool child_find(const struct row_view *view, int64_t key, struct row_id *
     return found;
 }
 
-/* Has another transaction locked a child? That is rare, and cheaper to find than the first child.
- */
+/* Returns whether another transaction has locked a child. That is rare, and cheaper to check
+ * than finding the first child. */
 static bool child_is_locked(const struct statement *st, const struct row_view *view, int64_t key)
 {
     const struct lock_set set = lock_set_of(st->world, st->id);
@@ -156,7 +157,8 @@ static enum sql_error references_check(const struct statement *st, int64_t key)
 
 /* --- InnoDB's index on the value -------------------------------------------------------------- */
 
-/* Is an entry of the index between that of a row and the place where another value would be? */
+/* Returns whether an index entry lies between the row's entry and the position of the value
+ * `locked`. */
 static bool is_separated(const struct statement *st, struct row_id row, int64_t value,
                          int64_t locked)
 {
@@ -287,7 +289,7 @@ bool value_index_scan(const struct statement *st)
            query_await(st, row_target(&st->table, first, LOCK_SECONDARY), st->mode);
 }
 
-/* --- a changed row ---------------------------------------------------------------------------- */
+/* --- Checking a changed row ------------------------------------------------------------------- */
 
 static enum sql_error change_check(const struct statement *st, const struct undo *undo)
 {

@@ -1,6 +1,6 @@
 /*
- * The messages of each room and their stored rows.  The table's new inserts are read whenever a
- * server needs an ID or a page, so the database does not have to know about chat.
+ * Tracks the messages of each room and their stored rows. The table's new inserts are read whenever
+ * a server needs an ID or a page, so the database does not have to know about chat.
  */
 #include "sim/ledger/requests.h"
 #include "sim/sql/history_state.h"
@@ -29,7 +29,7 @@ void history_set_table(struct world *world, uint32_t table)
     scan_restart(history_of(world));
 }
 
-/* --- rooms and messages ----------------------------------------------------------------------- */
+/* --- Rooms and messages ----------------------------------------------------------------------- */
 
 struct history_host *history_host_find(const struct world *world, uint32_t key)
 {
@@ -150,7 +150,7 @@ uint32_t history_request(const struct world *world, uint32_t message)
     return history_message_at(world, message)->request;
 }
 
-/* --- stored rows ------------------------------------------------------------------------------ */
+/* --- Stored rows ------------------------------------------------------------------------------ */
 
 uint32_t history_message_with_id(const struct world *world, int64_t key)
 {

@@ -2,12 +2,13 @@
  * Chat history: the messages of each room, their stored rows, and what each member has been shown.
  *
  * A committed row of the `history=` table whose key is a message's `id` is a stored copy of that
- * message, and gets the next message ID of its room.  Each transmission of a message, including a
+ * message, and gets the next message ID of its room. Each transmission of a message, including a
  * resend, has its own `number`, which the history maps to the message and to the ID that it was
- * broadcast under.  Frames and buses therefore carry nothing new.
+ * broadcast under. Frames and buses therefore need no extra fields.
  *
- * `host` is the client component that numbers the seats and messages (heard_host).  Rooms and
- * messages are indexes from 1, and 0 means none or that the region is full.
+ * A seat is the number of a chat user, and `host` is the client component that numbers the seats
+ * and messages (heard_host). Rooms and messages are indexes from 1, and 0 means none or that the
+ * region is full.
  */
 #ifndef SIM_SQL_HISTORY_H
 #define SIM_SQL_HISTORY_H
@@ -20,7 +21,7 @@
 uint32_t history_table(const struct world *world);
 void history_set_table(struct world *world, uint32_t table);
 
-/* --- for screens; these change nothing -------------------------------------------------------- */
+/* --- Read-only queries for screens ------------------------------------------------------------ */
 
 enum history_source { HISTORY_LIVE, HISTORY_RESEND, HISTORY_CATCH_UP };
 
@@ -28,13 +29,13 @@ enum history_source { HISTORY_LIVE, HISTORY_RESEND, HISTORY_CATCH_UP };
  * cover the last 65,536 recoveries and duplicates of the world, and are 0 for older ones. */
 struct history_receipt {
     bool shown;
-    bool recovered; /* It becomes false again if the original live copy arrives after all. */
+    bool recovered; /* Becomes false again if the original live copy arrives later. */
     enum history_source recovered_by;
     uint64_t recovered_ns;
     uint32_t duplicates;    /* How often it was shown again, under another ID or none. */
     uint64_t duplicated_ns; /* The last of those times. */
-    uint32_t id;            /* Of the message's newest row, or 0 if it was never stored. */
-    uint32_t resends;       /* Of the message, by its sender. */
+    uint32_t id;            /* The ID of the message's newest row, or 0 if it was never stored. */
+    uint32_t resends;       /* How often the sender resent the message. */
 };
 /* `number` is that of TRACE_MESSAGE_SENT.  The result is all zeros for an unknown message. */
 struct history_receipt history_receipt_of(const struct world *world, uint32_t host, uint64_t number,
@@ -47,7 +48,7 @@ struct history_gap {
 };
 struct history_gap history_gap_of(const struct world *world, uint32_t host, uint32_t seat);
 
-/* --- sending ---------------------------------------------------------------------------------- */
+/* --- Sending ---------------------------------------------------------------------------------- */
 
 /* Returns the room of a seat.  A change of `room_size` starts new rooms with empty histories. */
 uint32_t history_seat_room(struct world *world, uint32_t host, uint32_t room_size, uint32_t seat);
@@ -59,7 +60,7 @@ uint64_t history_resend(struct world *world, uint32_t host, uint32_t message, ui
                         struct message *text);
 uint32_t history_room_of(const struct world *world, uint32_t message);
 
-/* --- serving; `host_key` is the ws_client_key of the host ------------------------------------- */
+/* --- Serving; `host_key` is the ws_client_key of the host ------------------------------------- */
 
 uint32_t history_message(const struct world *world, uint32_t host_key, uint64_t number);
 /* Returns the message's `id` for routes (sim/ledger/requests.h). */
@@ -70,7 +71,7 @@ uint32_t history_new_request(struct world *world, uint32_t room, uint32_t seat);
 void history_broadcast(struct world *world, uint32_t host_key, uint64_t number);
 
 struct history_page {
-    uint64_t bytes; /* Of the messages' bodies. */
+    uint64_t bytes; /* Total size of the message bodies. */
     uint32_t until; /* The last ID of a full page, and otherwise the room's newest ID. */
     uint32_t count;
     uint32_t ids[HISTORY_PAGE_MAX];
@@ -79,7 +80,7 @@ struct history_page {
 void history_page_read(struct world *world, uint32_t room, uint32_t after, uint32_t max,
                        struct history_page *page);
 
-/* --- receiving -------------------------------------------------------------------------------- */
+/* --- Receiving -------------------------------------------------------------------------------- */
 
 /* Counts a WS_DELIVERY.  Returns false if the recipient had already been shown the message. */
 bool history_receive_live(struct world *world, uint32_t host, uint32_t seat,

@@ -1,6 +1,6 @@
 /*
- * What each member of a room has received.  It is kept here and not in the client's process,
- * because a phone stores its messages and still has them after a restart.
+ * Tracks what each member of a room has received. This is kept here and not in the client's
+ * process, because a phone stores its messages and still has them after a restart.
  */
 #include "sim/sql/history_state.h"
 
@@ -8,7 +8,7 @@
 
 struct history_reader {
     struct history_position position;
-    struct vector ids; /* uint64_t: one bit for each ID that it has. */
+    struct vector ids; /* uint64_t, with one bit for each received ID. */
 };
 
 /* A recovery or a duplicate.  Only screens read these. */
@@ -89,7 +89,7 @@ struct history_position history_position_of(const struct world *world, uint32_t 
     return reader != NULL ? reader->position : (struct history_position){0};
 }
 
-/* --- receipts --------------------------------------------------------------------------------- */
+/* --- Receipts --------------------------------------------------------------------------------- */
 
 static enum receipt receipt_get(const struct world *world, const struct history_message *message,
                                 uint32_t index)
@@ -187,7 +187,7 @@ bool history_receive_stored(struct world *world, uint32_t room, uint32_t seat, u
     return receive(world, (struct history_transmission){message, id}, seat, HISTORY_CATCH_UP);
 }
 
-/* --- for screens ------------------------------------------------------------------------------ */
+/* --- Queries for screens ---------------------------------------------------------------------- */
 
 struct history_receipt history_receipt_of(const struct world *world, uint32_t host, uint64_t number,
                                           uint32_t seat)

@@ -7,7 +7,7 @@
 struct history {
     uint32_t table;
     uint32_t cursor;      /* For table_next_insert. */
-    uint64_t table_epoch; /* That the cursor belongs to. */
+    uint64_t table_epoch; /* The table epoch that the cursor belongs to. */
     uint32_t scan;        /* Counts how often the table was read from its beginning. */
     uint32_t last_event;  /* Events are numbered from 1, and only the latest ones are kept. */
     struct vector hosts, rooms, messages, events;
@@ -22,7 +22,7 @@ struct history_host {
 
 struct history_transmission {
     uint32_t message;
-    uint32_t id; /* That it was broadcast under, or 0. */
+    uint32_t id; /* The ID that it was broadcast under, or 0. */
 };
 
 struct history_room {
@@ -32,15 +32,16 @@ struct history_room {
 };
 
 struct history_row {
-    uint64_t identity; /* It is the same in every database that has the row. */
+    uint64_t identity; /* The same in every database that has the row. */
     uint32_t message;
     uint32_t previous; /* The ID of the message's previous row. */
-    uint32_t scan;    /* The last scan that found it.  It is lost unless that is the current one. */
-    uint32_t ordinal; /* Among the message's rows in that scan, from 1. */
+    /* The last scan that found the row. If that is not the current scan, the row is lost. */
+    uint32_t scan;
+    uint32_t ordinal; /* Position among the message's rows in that scan, from 1. */
 };
 
 struct history_message {
-    uint64_t number, sent_ns; /* Of the first transmission. */
+    uint64_t number, sent_ns; /* These describe the first transmission. */
     uint32_t request;         /* Its `id`.  The messages are sorted by it. */
     uint32_t sender_key, room, recipients, frame_bytes, resends;
     uint32_t last_id, rows;           /* Its newest row, and how many it has ever had. */

@@ -1,4 +1,6 @@
-/* The latest messages of a client's first room, and what each member has been shown of them. */
+/*
+ * Lists the latest messages of a client's first room, and which of them each member has been shown.
+ */
 #include "sim/sql/history_view.h"
 
 #include <string.h>

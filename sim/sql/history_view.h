@@ -26,7 +26,7 @@ struct history_entry {
 };
 
 struct history_view {
-    uint32_t database; /* That has the history table; 0 if the world has no history. */
+    uint32_t database; /* The database with the history table, or 0 if there is no history. */
     uint32_t count;
     struct history_entry entries[HISTORY_VIEW_ENTRIES]; /* In the order of their IDs. */
     uint32_t highest[HISTORY_VIEW_SEATS];               /* The highest ID of each seat. */
@@ -35,7 +35,7 @@ struct history_view {
 /* `host` is the client that numbers the seats, or 0. */
 void history_view_take(const struct world *world, uint32_t host, struct history_view *view);
 
-/* Whether a committed row holds the message with this number of TRACE_MESSAGE_SENT. */
+/* Returns whether a committed row holds the message with this number of TRACE_MESSAGE_SENT. */
 bool history_is_stored(const struct world *world, uint32_t host, uint64_t number);
 
 #endif

@@ -27,7 +27,7 @@ void scans_convert(const struct lock_set *set, const struct lock_target *target)
     }
 }
 
-/* --- weights ---------------------------------------------------------------------------------- */
+/* --- Weights ---------------------------------------------------------------------------------- */
 
 enum { INTENTION = LOCK_SECONDARY + 1 }; /* The intention lock on the table is one more kind. */
 
@@ -86,7 +86,7 @@ void structures_count_second_index(const struct lock_set *set, uint32_t session,
         structure_need(locker, table, LOCK_SECONDARY, exclusive);
 }
 
-/* Implicit tables have only exclusive row locks, each of which stands for a change. */
+/* Implicit tables have only exclusive row locks, each of which represents one change. */
 uint64_t locker_weight(const struct lock_set *set, uint32_t session)
 {
     const struct locker *locker = locker_at(set, session);
@@ -95,9 +95,10 @@ uint64_t locker_weight(const struct lock_set *set, uint32_t session)
                : locker->structures + query_changes(set->world, set->id, session);
 }
 
-/* --- waiters ---------------------------------------------------------------------------------- */
+/* --- Waiters ---------------------------------------------------------------------------------- */
 
-/* A wait begins behind the newest conflicting holder, or else behind the oldest such waiter. */
+/* A wait is attributed to the newest conflicting holder, or else to the oldest conflicting
+ * waiter. */
 uint32_t innodb_blocker(const struct lock_set *set, const struct claim *wanted)
 {
     const struct lock_thing *thing = thing_at(set, wanted->thing);
@@ -116,8 +117,8 @@ uint32_t innodb_blocker(const struct lock_set *set, const struct claim *wanted)
     return blocker;
 }
 
-/* Adds up a waiter and everybody that it blocks, directly or not. With n waiters, a session that
- * has seen more than 2n later waits begin counts n times, so that it cannot starve. */
+/* Counts a waiter and every session that it blocks, directly or indirectly. With n waiters, a
+ * session that has seen more than 2n later waits begin counts n times, so that it cannot starve. */
 static uint64_t schedule_weight(const struct lock_set *set, uint32_t start)
 {
     const uint64_t waiting = set->locks->row_waiting;
@@ -129,7 +130,8 @@ static uint64_t schedule_weight(const struct lock_set *set, uint32_t start)
         weight += locker->row_wait + 2 * waiting < set->locks->row_waits ? waiting : 1;
         for (uint32_t held = locker->rows; held != 0; held = claim_at(set, held)->next_held) {
             const struct lock_thing *row = thing_at(set, claim_at(set, held)->thing);
-            uint32_t claim = row->row == 0 ? row->waiters.first : 0; /* Others can be shared. */
+            /* Other locks can be shared. */
+            uint32_t claim = row->row == 0 ? row->waiters.first : 0;
             for (; claim != 0; claim = claim_at(set, claim)->next) {
                 last->next_found = claim_at(set, claim)->session;
                 last = locker_at(set, last->next_found);
@@ -147,7 +149,7 @@ uint32_t row_heaviest_waiter(const struct lock_set *set, uint32_t thing)
     uint64_t max = 0;
     for (uint32_t c = thing_at(set, thing)->waiters.first; c != 0; c = claim_at(set, c)->next) {
         if (best != 0 && set->locks->row_waiting == thing_at(set, thing)->waiters.count)
-            break; /* Everybody waits for this one row, so nobody can outweigh the oldest. */
+            break; /* All waiters are waiting for this row, so none can outweigh the oldest. */
         const uint64_t weight = schedule_weight(set, claim_at(set, c)->session);
         best = weight > max ? c : best;
         max = weight > max ? weight : max;

@@ -1,4 +1,4 @@
-/* The table of what is locked, and the lists of claims at each entry. */
+/* Implements the hash table of locked objects, and each object's lists of holders and waiters. */
 #include "sim/sql/lock_queue.h"
 
 #define BUCKETS_FIRST 16u

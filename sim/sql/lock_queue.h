@@ -1,12 +1,16 @@
-/* Inside the locks: for each locked table or row, the list of who has it and the line before it. */
+/*
+ * Internals of the lock manager. Each locked table or row is a lock_object, which has a list of
+ * holders and a queue of waiters. A claim is one session's granted or pending lock, and a `thing`
+ * field is the index of a lock_object.
+ */
 #ifndef SIM_SQL_LOCK_QUEUE_H
 #define SIM_SQL_LOCK_QUEUE_H
 
 #include "sim/sql/sql.h"
 
-#define WHOLE_TABLE UINT64_MAX /* in the place of a key */
+#define WHOLE_TABLE UINT64_MAX /* Used instead of a key. */
 
-/* Modes that share a counter never occur on the same thing. */
+/* Modes that share a counter never occur on the same object. */
 #define MODE_COUNTERS 8u
 
 struct claim_list {
@@ -15,56 +19,58 @@ struct claim_list {
     uint32_t by_mode[MODE_COUNTERS];
 };
 
-/* A table or a row.  It is there while somebody has it. */
+/* A locked table or row. It exists while a session holds it. */
 struct lock_thing {
-    uint32_t next; /* in its bucket */
+    uint32_t next; /* Next object in the hash bucket. */
     uint32_t table;
     uint64_t key;
     struct claim_list holders, waiters;
-    uint32_t search; /* the last one that came by */
+    uint32_t search; /* The last deadlock search that visited it. */
     uint32_t row;    /* As in struct lock_target; 0 for a table and for an implicit row. */
 };
 
 /* PostgreSQL waits for a row in two steps, and each wait has its own timers. */
 enum row_wait {
-    ROW_QUEUED,     /* It waits for the tuple lock. All other waits also have this value. */
-    ROW_TUPLE_LOCK, /* It holds the tuple lock and waits for the transaction that has the row. */
-    ROW_FOLLOWS     /* It followed an update to a new row version, and needs no tuple lock. */
+    ROW_QUEUED,     /* Waiting for the tuple lock. All other waits also have this value. */
+    ROW_TUPLE_LOCK, /* Holds the tuple lock and waits for the transaction that has the row. */
+    ROW_FOLLOWS     /* Followed an update to a new row version, and needs no tuple lock. */
 };
 
 struct claim {
-    uint32_t before, next; /* among the holders or the waiters */
-    uint32_t next_held;    /* of its session */
+    uint32_t before, next; /* Links among the holders or the waiters. */
+    uint32_t next_held;    /* The session's next claim. */
     uint32_t thing, session;
-    uint8_t mode;              /* enum lock_mode */
-    uint8_t kind;              /* enum lock_kind */
-    uint8_t step;              /* enum row_wait */
-    uint8_t passes;            /* It does not wait for the claims ahead of it. */
-    uint64_t has_unique_entry; /* It also locks the row's entry in a secondary UNIQUE index. */
+    uint8_t mode;   /* enum lock_mode */
+    uint8_t kind;   /* enum lock_kind */
+    uint8_t step;   /* enum row_wait */
+    uint8_t passes; /* The claim does not wait for the claims ahead of it. */
+    /* The claim also locks the row's entry in a secondary UNIQUE index. */
+    uint64_t has_unique_entry;
     uint64_t since_ns;
     int64_t key, last; /* As in struct lock_target. */
     int64_t shown_key; /* For reports: the key of the row, or of the insert that waits for a gap. */
 };
 
-/* A session, as the locks know it. */
+/* The lock state of a session. */
 struct locker {
-    uint32_t tables, rows; /* lists of the claims that it has */
+    uint32_t tables, rows; /* Lists of the claims that the session holds. */
     uint32_t row_count;
-    uint32_t structures;   /* InnoDB's lock structures, for declared tables. */
-    uint64_t kinds[2];     /* Which of them exist: 16 bits for each table, modulo 8. */
-    uint32_t wanted;       /* the claim that waits */
-    uint32_t search, from; /* the last search that found it, and through whom */
+    uint32_t structures; /* InnoDB's lock structures, for declared tables. */
+    uint64_t kinds[2];   /* Which of them exist: 16 bits for each table, modulo 8. */
+    uint32_t wanted;     /* The claim that is waiting. */
+    /* The last deadlock search that found the session, and its predecessor in that search. */
+    uint32_t search, from;
     uint32_t next_found;
     uint16_t committed;
     uint16_t has_named; /* `tables` may contain named locks. */
     uint64_t row_wait;  /* The value of row_waits when its wait for a row began. */
     uint64_t timers_ns; /* When the timers of its wait last started. */
-    uint64_t turn;      /* tells the events of this wait from those of earlier ones */
+    uint64_t turn;      /* Distinguishes the events of this wait from those of earlier ones. */
     uint64_t timeout_ns;
     event_id end, look;
 };
 
-/* The locks of one database, for the length of a call. */
+/* A handle to the locks of one database, valid during one call. */
 struct lock_set {
     struct world *world;
     struct region *region;
@@ -74,7 +80,7 @@ struct lock_set {
 
 static inline struct lock_set lock_set_of(const struct world *world, uint32_t id)
 {
-    struct world *owner = (struct world *)(uintptr_t)world; /* readers use it, too */
+    struct world *owner = (struct world *)(uintptr_t)world; /* Read-only callers use this too. */
     return (struct lock_set){owner, &owner->region, &sql_of(world, id)->locks, id};
 }
 
@@ -95,7 +101,7 @@ static inline bool claim_is_named(const struct lock_set *set, uint32_t claim)
 {
     return (thing_at(set, claim_at(set, claim)->thing)->table & LOCK_NAMED) != 0;
 }
-/* NULL: it never asked for a lock. */
+/* Returns NULL if the session has never requested a lock. */
 static inline struct locker *locker_at(const struct lock_set *set, uint32_t session)
 {
     const struct vector *lockers = &set->locks->lockers;
@@ -104,36 +110,37 @@ static inline struct locker *locker_at(const struct lock_set *set, uint32_t sess
                : NULL;
 }
 
-/* All ranges of one type in a table share one thing, because they overlap. */
+/* All ranges of one type in a table share one object, because they overlap. */
 static inline uint64_t target_key(const struct lock_target *target)
 {
     return target->row >= LOCK_VALUE_GAPS ? 0 : (uint64_t)target->key;
 }
 
 #define MODE_BIT(mode) (1u << (mode))
-/* The modes that nobody else may hold together with this one. */
+/* For each mode, the modes that other sessions cannot hold at the same time. */
 extern const uint16_t lock_conflicts[LOCK_MODES];
 
 uint32_t thing_find(const struct lock_set *set, uint32_t table, uint64_t key,
-                    uint32_t row); /* 0: it is free */
-/* NULL, 0: the world is full. */
+                    uint32_t row); /* Returns 0 if it is not locked. */
+/* These find or create the entry, and return NULL or 0 if the region is full. */
 struct locker *locker_need(const struct lock_set *set, uint32_t session);
 uint32_t thing_need(const struct lock_set *set, uint32_t table, uint64_t key, uint32_t row);
 void thing_drop(const struct lock_set *set, uint32_t thing);
 void things_clear(const struct lock_set *set);
 
-/* The modes in which a session holds a table, or something in a declared table. */
+/* Returns the modes in which a session holds a table, or an object in a declared table. */
 uint32_t modes_held(const struct lock_set *set, uint32_t session, uint32_t thing);
-/* Could it have its lock beside those who have it, were nobody in line? */
+/* Returns whether the claim is compatible with the current holders, ignoring the queue. */
 bool claim_fits(const struct lock_set *set, const struct claim *entry);
-/* Does a holder block a claim that waits for these modes? */
+/* Returns whether a holder blocks a claim that waits for these modes. */
 static inline bool claim_blocks(const struct claim *holder, const struct claim *wanted,
                                 uint32_t modes)
 {
     return holder->session != wanted->session && (modes & MODE_BIT(holder->mode)) != 0 &&
            holder->key <= wanted->last && wanted->key <= holder->last;
 }
-/* The modes that a waiting claim waits for, either itself or through the claims ahead of it. */
+/* Returns the modes that a waiting claim waits for, either itself or through the claims ahead of
+ * it. */
 uint32_t modes_awaited(const struct lock_set *set, const struct claim *wanted);
 
 enum claim_state { CLAIM_HELD, CLAIM_FITS, CLAIM_BLOCKED };
@@ -142,15 +149,15 @@ enum claim_state claim_prepare(const struct lock_set *set, uint32_t session,
                                const struct lock_target *target, enum lock_mode mode,
                                struct claim *claim);
 void claim_hold(const struct lock_set *set, uint32_t claim);
-/* Returns the next locked row of a declared table after this thing; 0 if there is none. */
+/* Returns the next locked row of a declared table after this object, or 0 if there is none. */
 uint32_t locked_row_next(const struct lock_set *set, uint32_t table, uint32_t thing);
-/* `before`: a claim of the list; 0: at its end. */
+/* Inserts the claim ahead of the claim `before`, or at the end if that is 0. */
 void claim_insert(const struct lock_set *set, struct claim_list *list, uint32_t claim,
                   uint32_t before);
 void claim_remove(const struct lock_set *set, struct claim_list *list, uint32_t claim);
 
-/* The sessions in the way of a waiting one, as pg_blocking_pids counts them: who has the lock and
- * who stands before it, if they cannot have it together.  At most `room`; returns how many. */
+/* Lists the sessions that block a waiting session, as pg_blocking_pids does: the holders and the
+ * earlier waiters whose modes conflict. Stores at most `room` sessions and returns their number. */
 uint32_t lock_blockers(const struct lock_set *set, uint32_t session, uint32_t *sessions,
                        uint32_t room);
 
@@ -173,7 +180,7 @@ uint64_t locker_weight(const struct lock_set *set, uint32_t session);
 /* Returns the one session that a waiter in a declared table is known to wait for, or 0. */
 uint32_t innodb_blocker(const struct lock_set *set, const struct claim *wanted);
 
-/* The waiter that gets a released row in MySQL. */
+/* Returns the waiter that gets a released row in MySQL. */
 uint32_t row_heaviest_waiter(const struct lock_set *set, uint32_t thing);
 
 #endif

@@ -1,4 +1,4 @@
-/* The line in front of a table or a row, for the screens. */
+/* Builds the view of a table's or row's lock queue for the screens. */
 #include "sim/sql/lock_view.h"
 
 #include "sim/sql/lock_queue.h"
@@ -29,7 +29,7 @@ static bool is_upgraded(const struct lock_set *set, uint32_t claim)
            (locker->wanted != 0 ? locker->wanted : locker->tables) != claim;
 }
 
-/* Returns the number of parties, even if fewer fit. */
+/* Fills in at most `room` parties, and returns their total number. */
 static uint32_t parties_read(const struct lock_set *set, uint32_t claim, struct lock_party *parties,
                              uint32_t room)
 {

@@ -1,4 +1,7 @@
-/* For the screens: who has a table or a row of it, who waits in front of it, and since when. */
+/*
+ * A view of a lock queue for the screens: which sessions hold a table or a row, which wait for it,
+ * and since when.
+ */
 #ifndef SIM_SQL_LOCK_VIEW_H
 #define SIM_SQL_LOCK_VIEW_H
 
@@ -8,9 +11,9 @@
 #define LOCK_VIEW_WAITERS 32u
 
 enum lock_doing {
-    LOCK_DOING_SELECT, /* a program's statements */
+    LOCK_DOING_SELECT, /* Statements of an application. */
     LOCK_DOING_WRITE,
-    LOCK_DOING_LONG_TRANSACTION, /* people */
+    LOCK_DOING_LONG_TRANSACTION, /* This and the following are admin sessions. */
     LOCK_DOING_ALTER,
     LOCK_DOING_LOCK,
     LOCK_DOING_DROP,
@@ -18,26 +21,26 @@ enum lock_doing {
 };
 
 struct lock_party {
-    uint32_t pid;       /* as the database's own lists show it */
-    uint32_t waits_for; /* the pid of who is in its way; 0: it has the lock */
+    uint32_t pid;       /* As the database's own session lists show it. */
+    uint32_t waits_for; /* The pid of its blocker, or 0 if it holds the lock. */
     uint32_t doing;     /* enum lock_doing */
-    uint32_t exclusive; /* 1: nobody may have it beside this one */
-    uint64_t since_ns;  /* it has the lock, or waits for it */
-    uint64_t work_ns;   /* of an ALTER: how long it takes once it has the table */
+    uint32_t exclusive; /* 1 if the lock is exclusive. */
+    uint64_t since_ns;  /* When it got the lock or began to wait. */
+    uint64_t work_ns;   /* How long an ALTER takes once it has the table. */
 };
 
 struct lock_line {
     char table[64];
-    uint32_t is_row;           /* 1: they stand in front of one row, `key` */
-    uint32_t holders, waiters; /* all; the arrays have the first ones */
+    uint32_t is_row;           /* 1 if the lock is on the row `key`. */
+    uint32_t holders, waiters; /* Totals. The arrays contain only the first ones. */
     uint32_t unused;
     uint64_t key;
-    struct lock_party holder[LOCK_VIEW_HOLDERS]; /* who has had it longest is first */
-    struct lock_party waiter[LOCK_VIEW_WAITERS]; /* in the order of their turns */
+    struct lock_party holder[LOCK_VIEW_HOLDERS]; /* The longest holder is first. */
+    struct lock_party waiter[LOCK_VIEW_WAITERS]; /* In queue order. */
 };
 
-/* The longest line of a database; where nobody waits, the table that somebody has had longest.
- * False: it is no database, or nobody has a lock. */
+/* Gets the database's longest lock queue or, if nothing waits, the table that has been locked
+ * longest. Returns false if the component is not a database or no lock is held. */
 bool lock_view_line(const struct world *world, uint32_t id, struct lock_line *line);
 
 #endif

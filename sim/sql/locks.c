@@ -1,8 +1,8 @@
-/* Asking for a lock, waiting for it, giving up, and resolving deadlocks. */
+/* Implements lock requests, waits, timeouts and deadlock resolution. */
 #include "sim/sql/lock_queue.h"
 #include "sim/sql/query.h"
 
-#define EVENT_LOOK 0u /* else an event carries an enum lock_end */
+#define EVENT_LOOK 0u /* Other events carry an enum lock_end. */
 
 static event_id event_after(const struct lock_set *set, uint32_t session, uint64_t delay_ns,
                             uint32_t what)
@@ -18,7 +18,7 @@ static void events_cancel(const struct lock_set *set, struct locker *locker)
     locker->end = locker->look = locker->turn = 0;
 }
 
-/* The modes of pending requests that a request has to let go first. */
+/* Returns the modes of pending requests that have priority over a request in this mode. */
 static uint32_t yields_to(const struct lock_set *set, unsigned mode)
 {
     if (mode == LOCK_ROW || dialect_of(set) == SQL_POSTGRES)
@@ -28,7 +28,8 @@ static uint32_t yields_to(const struct lock_set *set, unsigned mode)
            (mode == LOCK_READ_ONLY ? MODE_BIT(LOCK_WRITE) : 0);
 }
 
-/* The length of a wait's timer, EVENT_LOOK or LOCK_TIMED_OUT; 0 if it has no such timer. */
+/* Returns the duration of a wait's timer, EVENT_DEADLOCK_CHECK or LOCK_TIMED_OUT, or 0 if the
+ * wait has no such timer. */
 static uint64_t timer_ns(const struct lock_set *set, const struct locker *locker, uint64_t what)
 {
     const struct sql_settings *settings = &sql_of(set->world, set->id)->set;
@@ -108,8 +109,9 @@ static void table_advance(const struct lock_set *set, const struct lock_thing *t
     }
 }
 
-/* In PostgreSQL, everybody who waited for the previous holder begins a new wait for the next one,
- * and so does the session that gets the tuple lock. A commit empties the queue for that lock. */
+/* In PostgreSQL, every session that waited for the previous holder begins a new wait for the
+ * next one, and so does the session that gets the tuple lock. A commit empties the queue for
+ * that lock. */
 static void postgres_row_advance(const struct lock_set *set, const struct lock_thing *row,
                                  bool changed_hands, bool committed)
 {
@@ -126,7 +128,7 @@ static void postgres_row_advance(const struct lock_set *set, const struct lock_t
     }
 }
 
-/* This spares a walk along the whole queue whenever a hot row changes hands. FOR NO KEY UPDATE
+/* This avoids a walk along the whole queue whenever a hot row changes hands. FOR NO KEY UPDATE
  * still admits FOR KEY SHARE, and its own holder's upgrade. */
 static bool blocks_all_waiters(const struct lock_thing *thing)
 {
@@ -135,7 +137,8 @@ static bool blocks_all_waiters(const struct lock_thing *thing)
             (thing->waiters.modes & (MODE_BIT(LOCK_KEY_SHARED) | MODE_BIT(LOCK_ROW))) == 0);
 }
 
-/* Grants what can be granted in a declared table, and returns whether there was anything. */
+/* Grants all grantable requests on an object of a declared table, and returns whether there were
+ * any. */
 static bool declared_advance(const struct lock_set *set, const struct lock_thing *thing)
 {
     const uint32_t waiters = thing->waiters.count;
@@ -197,7 +200,8 @@ static void give_up(const struct lock_set *set, struct locker *locker)
     claim_drop(set, claim);
 }
 
-/* PostgreSQL lets somebody pass who only waits for a turn, when that opens the circle. */
+/* PostgreSQL first tries to break a cycle by granting a request that is blocked only by its
+ * queue position. Returns true if it did. */
 static bool let_pass(const struct lock_set *set, uint32_t end)
 {
     for (uint32_t session = end; session != 0; session = locker_at(set, session)->from)

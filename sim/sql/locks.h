@@ -1,9 +1,9 @@
 /*
- * Locks of a database, on tables and on rows: who has them, who waits, and how a wait ends.
+ * The lock manager of a database, for table and row locks: holders, waiters, and how a wait ends.
  *
- * A session is a small number from 1 (its row), a table any number.  A statement asks for its table
- * and then, if it changes one, for its row; plain reads ask for no row.  Nothing here calls back
- * from within a call: the end of a wait is an event.
+ * A session is identified by its index from 1, and a table by any number. A statement locks its
+ * table and then, if it changes a row, that row. Plain reads take no row lock. The end of a wait is
+ * always delivered as an event, never as a callback from within a call.
  */
 #ifndef SIM_SQL_LOCKS_H
 #define SIM_SQL_LOCKS_H
@@ -11,20 +11,20 @@
 #include "sim/engine/rows.h"
 #include "sim/engine/world.h"
 
-#define LOCKS_EVENT 200 /* the database hands an event with this number to locks_event */
+#define LOCKS_EVENT 200 /* The database passes events with this number to locks_event. */
 
 enum lock_mode {
-    LOCK_READ = 1,  /* a table, for SELECT: AccessShareLock, SHARED_READ */
-    LOCK_WRITE,     /* a table, for INSERT and UPDATE: RowExclusiveLock, SHARED_WRITE */
-    LOCK_EXCLUSIVE, /* a table for oneself: ALTER, LOCK, DROP */
+    LOCK_READ = 1,  /* Table lock for SELECT: AccessShareLock, SHARED_READ. */
+    LOCK_WRITE,     /* Table lock for INSERT and UPDATE: RowExclusiveLock, SHARED_WRITE. */
+    LOCK_EXCLUSIVE, /* Exclusive table lock for ALTER, LOCK and DROP. */
     LOCK_ROW,
     LOCK_UPGRADABLE, /* SHARED_UPGRADABLE: an online ALTER excludes only other DDL. */
     LOCK_NO_WRITE,   /* SHARED_NO_WRITE: an ALTER that copies the table also excludes writers. */
     LOCK_READ_ONLY,  /* SHARED_READ_ONLY: LOCK TABLES ... READ excludes writers. */
     /* Only declared tables have the following modes, and LOCK_ROW is their exclusive lock. */
     LOCK_SHARED,
-    /* A full scan holds one of these on a range of LOCK_ALL_ROWS. It becomes a lock on a row when
-     * a session asks for that row. */
+    /* A full scan holds one of these on a range of LOCK_ALL_ROWS. It becomes a lock on a row
+     * when a session requests that row. */
     LOCK_SCAN_SHARED,
     LOCK_SCAN_EXCLUSIVE,
     LOCK_GAP,
@@ -57,49 +57,52 @@ static inline bool lock_is_for_writing(unsigned mode)
 #define LOCK_NAMED (1u << 20)
 
 /* InnoDB keeps one structure for the locks of each kind, and counts these to choose a deadlock's
- * victim. The lock of an insert is implicit, and needs none until another session asks for it. */
+ * victim. The lock of an insert is implicit, and needs no structure until another session
+ * requests it. */
 enum lock_kind {
     LOCK_RECORD,
     LOCK_NEXT_KEY,
     LOCK_GAP_ONLY,
     LOCK_SECONDARY,
     LOCK_IMPLICIT,
-    LOCK_CONVERTED /* A full scan has already counted it. */
+    LOCK_CONVERTED /* A full scan has already counted this lock. */
 };
 
-/* What is locked in a declared table. */
+/* The object to lock in a declared table. */
 struct lock_target {
     uint32_t table;
     uint32_t row;      /* The row's serial + 1, or one of the values above. */
-    int64_t key, last; /* They differ only for a range. */
-    int64_t position;  /* The row's place in the order of a full scan. */
+    int64_t key, last; /* These differ only for a range. */
+    int64_t position;  /* The row's position in the order of a full scan. */
     uint32_t kind;     /* enum lock_kind */
     uint32_t exclusive;
 };
 
 enum lock_end {
     LOCK_GRANTED = 1,
-    LOCK_TIMED_OUT, /* 55P03, 1205: the statement fails.  PostgreSQL undoes the transaction, InnoDB
-                     * only with innodb_rollback_on_timeout */
-    LOCK_DEADLOCK   /* 40P01, 1213: the whole transaction is undone */
+    /* 55P03, 1205: the statement fails. PostgreSQL rolls back the transaction, and InnoDB does
+     * so only with innodb_rollback_on_timeout. */
+    LOCK_TIMED_OUT,
+    LOCK_DEADLOCK /* 40P01, 1213: the whole transaction is rolled back. */
 };
 
-/* Part of the database's state; zero is empty. */
+/* Part of the database's state. A zeroed struct is empty. */
 struct locks {
-    struct vector lockers; /* by session */
+    struct vector lockers; /* Indexed by session. */
     struct rows things, claims;
-    ref buckets; /* u32 things, by table and key */
+    ref buckets; /* uint32_t indexes into `things`, hashed by table and key. */
     uint32_t bucket_count, thing_count;
     uint32_t scans;               /* How many tables have locks of a full scan. */
-    uint32_t search;              /* counts the searches for a circle */
-    uint64_t turns;               /* counts the waits */
-    uint64_t waiting;             /* sessions, now */
-    uint64_t deadlocks, timeouts; /* so far */
+    uint32_t search;              /* Number of deadlock searches so far. */
+    uint64_t turns;               /* Source of the unique numbers in locker.turn. */
+    uint64_t waiting;             /* Sessions that are waiting now. */
+    uint64_t deadlocks, timeouts; /* Cumulative counts. */
     uint64_t row_waiting, row_waits, row_wait_ns;
 };
 
-/* True: the session has the lock (also when it had it before).  False: it waits, and locks_event
- * tells how that ended.  A session waits for one lock at a time. */
+/* Returns true if the session holds the lock, including when it already did. Otherwise the
+ * session waits, and locks_event reports how the wait ends. A session waits for one lock at a
+ * time. */
 bool lock_table(struct world *world, uint32_t id, uint32_t session, uint32_t table,
                 enum lock_mode mode);
 bool lock_row(struct world *world, uint32_t id, uint32_t session, uint32_t table, uint64_t key);
@@ -107,13 +110,13 @@ bool lock_row(struct world *world, uint32_t id, uint32_t session, uint32_t table
  * first, and in PostgreSQL so does any lock that no holder conflicts with. */
 bool lock_declared(struct world *world, uint32_t id, uint32_t session,
                    const struct lock_target *target, enum lock_mode mode);
-/* Would lock_declared succeed without waiting? */
+/* Returns whether lock_declared would succeed without waiting. */
 bool lock_is_free(struct world *world, uint32_t id, uint32_t session,
                   const struct lock_target *target, enum lock_mode mode);
 /* Releases one lock before the end of the transaction, if the session holds it. */
 void lock_drop(struct world *world, uint32_t id, uint32_t session, const struct lock_target *target,
                enum lock_mode mode);
-/* Returns another session that holds what this one waits for; 0 if there is none. */
+/* Returns another session that holds the lock that this one waits for, or 0. */
 uint32_t locks_holder(const struct world *world, uint32_t id, uint32_t session);
 
 /* A named lock outlasts locks_release, and must be dropped as often as it was taken. Without
@@ -130,36 +133,37 @@ void locks_downgrade(struct world *world, uint32_t id, uint32_t session);
 /* Records that locks_release will follow a commit, which creates new versions of the rows. */
 void locks_mark_committed(struct world *world, uint32_t id, uint32_t session);
 
-/* Its own lock_timeout or lock_wait_timeout, until locks_release; 0: the database's; TIME_NEVER:
- * none. */
+/* Sets the session's own lock_timeout or lock_wait_timeout until locks_release. 0 uses the
+ * database's setting, and TIME_NEVER disables the timeout. */
 void locks_set_timeout(struct world *world, uint32_t id, uint32_t session, uint64_t timeout_ns);
 
-/* An event LOCKS_EVENT.  0: nothing ended.  Else the wait of *session is over, and it is counted.
- * After a failure it keeps what it has until locks_release. */
+/* Handles a LOCKS_EVENT. Returns 0 if no wait has ended. Otherwise returns how the wait of
+ * *session ended, and counts it. After a failure, the session keeps its other locks until
+ * locks_release. */
 enum lock_end locks_event(struct world *world, uint32_t id, const struct event *event,
                           uint32_t *session);
 
-/* Its statement is cancelled: it waits no more, if it did, and keeps what it has. */
+/* Cancels the session's wait, if any, because its statement was canceled. It keeps its locks. */
 void locks_give_up(struct world *world, uint32_t id, uint32_t session);
 
-/* Its transaction or the session has ended: it waits no more and has nothing.  For a commit that is
- * when the OK may go out (after the fsyncs and the standbys); InnoDB without a binary log does it
- * before its fsync. */
+/* Cancels the session's wait and releases its locks, at the end of its transaction or of the
+ * session. A commit does this when it can be acknowledged, after the fsyncs and the standbys.
+ * InnoDB without a binary log does it before its fsync. */
 void locks_release(struct world *world, uint32_t id, uint32_t session);
 
-/* The process is gone: all but the counters is given back. */
+/* Frees everything but the counters, because the process has exited. */
 void locks_clear(struct world *world, uint32_t id);
 
-/* A lock that a session has or waits for. */
+/* A lock that a session holds or waits for. */
 struct lock_claim {
     uint32_t session, table;
-    uint64_t key; /* of a row */
+    uint64_t key; /* For a row lock. */
     enum lock_mode mode;
     bool granted;
     uint64_t since_ns;
 };
 
-/* What the session waits for; false: nothing. */
+/* Gets the lock that the session waits for. Returns false if it is not waiting. */
 bool locks_wait_of(const struct world *world, uint32_t id, uint32_t session,
                    struct lock_claim *claim);
 

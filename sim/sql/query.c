@@ -1,12 +1,15 @@
 /*
- * Runs a statement on a declared table: which rows it sees, which locks it takes, what it changes.
+ * Runs a statement on a declared table: which rows it sees, which locks it takes, and what it
+ * changes.
  *
- * A statement that has to wait is resumed at the same row, and asks for its locks again, so every
- * step before a change can be repeated. TRUTH races.step.* are the measurements behind the rules.
+ * A statement that has to wait is resumed at the same row and requests its locks again, so every
+ * step before a change must be repeatable. TRUTH races.step.* are the measurements behind the
+ * rules.
  */
 #include "sim/sql/query_state.h"
 
-/* A locking select locks the rows before its offset too, but the lab locks only the last ones. */
+/* A locking select also locks the rows before its offset. The simulator locks at most this many
+ * of them, the last ones. */
 #define MAX_LOCKED_OFFSET 10000u
 
 bool query_table_open(const struct statement *st, uint32_t component, struct open_table *table)
@@ -347,7 +350,7 @@ static enum sql_error all_visit(const struct statement *st)
     return counts ? range_count(st, INT64_MAX) : range_visit(st, INT64_MAX);
 }
 
-/* --- the statement ---------------------------------------------------------------------------- */
+/* --- The statement ---------------------------------------------------------------------------- */
 
 /* Counting by 1 is the common case, and it needs no division. */
 static int64_t new_key(const struct statement *st)

@@ -1,4 +1,4 @@
-/* Statements on declared tables, and the part of a transaction that they need. */
+/* Statements on declared tables, and the transaction state that they need. */
 #ifndef SIM_SQL_QUERY_H
 #define SIM_SQL_QUERY_H
 
@@ -18,7 +18,7 @@ struct table {
     uint32_t parent;        /* The table that it references. */
     uint32_t referenced;    /* How many tables reference it. */
     uint32_t number;
-    uint32_t used; /* A statement has run on it, so its initial rows are fixed. */
+    uint32_t used; /* A statement has run on the table, so its initial rows are fixed. */
 };
 
 static inline struct table *table_of(const struct world *world, uint32_t table)
@@ -41,16 +41,16 @@ struct transaction {
     struct vector undo; /* struct undo, one for each change of a row */
     /* PostgreSQL's SERIALIZABLE uses these. The orders are values of the tables' order, or 0. */
     struct vector conflicts; /* A byte of flags for each other session. */
-    uint32_t accesses;       /* The list of what it has read and written. */
-    uint32_t in_order;       /* The latest committed reader of what it has written. */
-    uint32_t out_order;      /* The earliest committed writer of what it has read. */
+    uint32_t accesses;       /* The list of the transaction's reads and writes. */
+    uint32_t in_order;       /* The latest committed reader of data that this transaction wrote. */
+    uint32_t out_order;      /* The earliest committed writer of data that this transaction read. */
     uint32_t prepared;       /* When its own commit began. */
     uint32_t snapshot;
     uint8_t isolation;   /* enum sql_isolation; 0 before the first query. */
     uint8_t reads_dirty; /* InnoDB's READ UNCOMMITTED, which otherwise acts as READ COMMITTED. */
     uint8_t has_snapshot;
     uint8_t locked_rows; /* PostgreSQL writes a row lock into the row, and has to flush that. */
-    uint8_t doomed;      /* It fails at its next access to a row, or at its commit. */
+    uint8_t doomed;      /* The transaction fails at its next access to a row, or at its commit. */
     /* The rest belongs to the current statement, which can wait for a lock at any row. */
     ref query;
     uint32_t query_bytes;
@@ -59,7 +59,7 @@ struct transaction {
     uint16_t started, hit; /* `hit` is set once that key has a row. */
     uint32_t checked;      /* The changes before this one satisfy their foreign keys. */
     uint8_t awaited_mode;  /* The mode of `awaited`; 0 if the statement has not waited. */
-    uint8_t only_awaits;   /* It releases that lock as soon as it is granted. */
+    uint8_t only_awaits;   /* The statement releases that lock as soon as it is granted. */
     struct lock_target awaited;
     uint32_t awaited_order; /* The tables' order when that wait began. */
     uint64_t pending_id; /* The id of an inserted row that is not in the unique index yet, or 0. */
@@ -67,7 +67,7 @@ struct transaction {
 
     int64_t scanned;   /* The position that a full scan has reached. */
     int64_t gap_start; /* The key of the last row that a scan of the index has passed. */
-    uint64_t offset;   /* How many rows it still has to lock and discard. */
+    uint64_t offset;   /* Rows that the statement still has to lock and discard. */
     struct sql_value value;
     uint64_t rows, examined;
     struct vector keys;
@@ -97,14 +97,14 @@ void query_begin(struct world *world, uint32_t id, uint32_t session);
 void transaction_change(struct world *world, uint32_t id, uint32_t session,
                         struct table_data *table, struct row_id row, int64_t old_value,
                         struct sql_value value);
-/* Takes back the changes of a failed statement. */
+/* Rolls back the changes of a failed statement. */
 void query_undo(struct world *world, uint32_t id, uint32_t session);
 /* Prepares the commit, and returns false if it would not be serializable. */
 bool transaction_prepare(struct world *world, uint32_t id, uint32_t session);
-/* Its commit is shown, or it is rolled back. */
+/* Ends the transaction, when its commit becomes visible or it is rolled back. */
 void transaction_finish(struct world *world, uint32_t id, uint32_t session);
 void transaction_free(struct world *world, uint32_t id, uint32_t session);
-/* Adds the result to the answer. */
+/* Adds the result to the response. */
 void query_result(struct world *world, const struct sql_session *s, struct message *answer);
 /* Returns the origin of the session's last query. */
 struct origin query_origin(const struct world *world, uint32_t id, uint32_t session);

@@ -1,4 +1,6 @@
-/* The locks of a statement: on rows, on InnoDB's gaps, and on everything that a full scan passes.
+/*
+ * Takes the locks of a statement: on rows, on InnoDB's gaps, and on everything that a full scan
+ * passes.
  */
 #include "sim/ledger/anomalies.h"
 #include "sim/sql/lock_queue.h"
@@ -60,7 +62,7 @@ bool awaited_row_changed(const struct statement *st, const struct table_data *ta
     return version != 0 && row_version(st->world, table, version)->order > st->txn->awaited_order;
 }
 
-/* --- gaps ------------------------------------------------------------------------------------- */
+/* --- Gaps ------------------------------------------------------------------------------------- */
 
 /* A new row follows the rows that have the same key, so a gap includes the key of the row before.
  */
@@ -88,7 +90,7 @@ void gap_lock(const struct statement *st, struct lock_target gap, enum lock_kind
         query_lock(st, gap, LOCK_GAP);
 }
 
-/* The insert asks for its whole gap, because gaps merge when the row between them disappears. */
+/* The insert requests its whole gap, because gaps merge when the row between them disappears. */
 bool gap_enter(const struct statement *st, int64_t key)
 {
     const struct lock_set set = lock_set_of(st->world, st->id);
@@ -100,7 +102,7 @@ bool gap_enter(const struct statement *st, int64_t key)
     return query_await(st, gap, LOCK_INSERT);
 }
 
-/* --- full scans ------------------------------------------------------------------------------- */
+/* --- Full scans ------------------------------------------------------------------------------- */
 
 /* Finds the first row that is stored at this position or later. */
 static bool row_from(const struct statement *st, int64_t position, struct row_id *row)
@@ -139,8 +141,8 @@ static void obstacle_consider(const struct statement *st, struct row_id row, str
         *first = (struct obstacle){target, target.position};
 }
 
-/* Only locked rows can stop a scan, so this searches the locks and not the rows. Another scan has
- * locked the rows from the start of the table on, so the next row stands for all of them. */
+/* Only locked rows can stop a scan, so this searches the locks and not the rows. Another scan
+ * locks rows from the start of the table, so only the next row has to be checked against it. */
 static struct lock_target obstacle_find(const struct statement *st, int64_t position)
 {
     const struct lock_set set = lock_set_of(st->world, st->id);

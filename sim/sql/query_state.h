@@ -5,7 +5,7 @@
 
 #include "sim/sql/query.h"
 
-/* A declared table as one database has it. */
+/* A declared table as stored in one database. */
 struct open_table {
     struct table_data *data;
     const struct table *declared;
@@ -21,7 +21,7 @@ struct statement {
     struct transaction *txn;
     const struct sql_query *query;
     struct open_table table;
-    struct row_view view; /* It finds its rows in this view. */
+    struct row_view view; /* The statement finds its rows in this view. */
     enum lock_mode mode;  /* 0 for a plain read. */
     bool innodb;
     bool locks_gaps;
@@ -55,7 +55,7 @@ bool unique_index_append_row(const struct statement *st);
 void unique_index_remove_row(const struct statement *st);
 /* Takes the gap of a next-key lock, which blocks inserts even while that lock is still awaited. */
 void unique_index_lock_gap_before(const struct statement *st, int64_t key, enum lock_mode mode);
-/* Such an entry does not end a search, because another one with the same key may follow. */
+/* A delete-marked entry does not end a search, because another one with the same key may follow. */
 bool unique_index_is_delete_marked(const struct statement *st, struct row_id row);
 /* Adds the lock in the primary key to the weight that decides a deadlock's victim. */
 void unique_index_count_row_lock(const struct statement *st);
@@ -75,10 +75,10 @@ bool query_await(const struct statement *st, struct lock_target target, enum loc
 /* Returns the keys that an insert would put into the same gap of the index as this key. */
 struct lock_target gap_around(const struct statement *st, const struct table_data *table,
                               int64_t key);
-/* Locks the gaps for inserts of the keys `first` to `last`, which never has to wait. */
+/* Locks the gaps for inserts of the keys `gap.key` to `gap.last`. This never has to wait. */
 void gap_lock(const struct statement *st, struct lock_target gap, enum lock_kind kind,
               enum lock_mode mode);
-/* Has a commit changed the row that the statement waited for, since that wait began? */
+/* Returns whether a commit has changed the awaited row since the wait began. */
 bool awaited_row_changed(const struct statement *st, const struct table_data *table);
 bool gap_enter(const struct statement *st, int64_t key);
 /* Continues a full scan up to a position, which is that of a lock_target. */

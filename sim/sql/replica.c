@@ -1,10 +1,13 @@
-/* A database as a primary or a standby: its role, and where its events and sockets go. */
+/*
+ * Manages a database's replication role, primary or standby, and dispatches its replication events
+ * and sockets.
+ */
 #include "sim/sql/replica_state.h"
 
 #include "sim/machine/machine.h"
 #include "sim/net/tcp/tcp.h"
 
-/* --- what all its files use ------------------------------------------------------------------- */
+/* --- Helpers for the replication and backup files --------------------------------------------- */
 
 event_id copy_after(struct world *world, uint32_t id, uint64_t delay_ns, enum copy_event what,
                     uint64_t number)
@@ -43,7 +46,7 @@ void incoming_remove(struct world *world, uint32_t id)
         file_remove(world, file);
 }
 
-/* --- another log in place of its own ---------------------------------------------------------- */
+/* --- Replacing the log ------------------------------------------------------------------------ */
 
 static struct sql_record record_from(const struct world *world, struct tip tip, uint32_t base,
                                      uint32_t place)
@@ -74,7 +77,7 @@ static uint32_t records_that_stay(const struct world *world, const struct sql *d
     return stay;
 }
 
-/* What was under way is about places that are gone. */
+/* Resets the state that refers to log positions which may no longer exist. */
 static void places_forget(struct world *world, uint32_t id)
 {
     struct copies *c = copies_of(world, id);
@@ -105,7 +108,7 @@ void copy_install(struct world *world, uint32_t id, struct tip tip, uint32_t bas
     jobs_gone(world, id);
     incoming_remove(world, id);
     c->era++;
-    c->running = 0; /* it does not hear of its log meanwhile */
+    c->running = 0; /* Suppress replication_logged while the log is replaced. */
     sql_log_cut(world, id, records_that_stay(world, db, tip, base), cause);
     for (uint32_t place = db->log.records.count + 1; place <= tip.count; place++) {
         const struct sql_record record = record_from(world, tip, base, place);
@@ -122,7 +125,7 @@ void copy_install(struct world *world, uint32_t id, struct tip tip, uint32_t bas
     standby_locks_recover(world, id);
 }
 
-/* --- its role --------------------------------------------------------------------------------- */
+/* --- Role changes ----------------------------------------------------------------------------- */
 
 uint32_t replication_source(const struct world *world, uint32_t id)
 {
@@ -174,7 +177,8 @@ static void demote(struct world *world, uint32_t id)
         sql_open(world, id);
 }
 
-/* An empty database is a whole copy of an empty one; of any other it needs a base backup. */
+/* An empty database is already a complete copy of an empty source. For any other source, it
+ * needs a base backup. */
 static void first_copy(struct world *world, uint32_t id)
 {
     struct copies *c = copies_of(world, id);
@@ -260,9 +264,9 @@ bool replication_promote(struct world *world, uint32_t id)
     return true;
 }
 
-/* --- its life --------------------------------------------------------------------------------- */
+/* --- Lifecycle -------------------------------------------------------------------------------- */
 
-/* initdb */
+/* Starts a new system identifier and timeline, as initdb does. */
 static void begin_anew(struct world *world, uint32_t id)
 {
     struct copies *c = copies_of(world, id);
@@ -360,7 +364,7 @@ void replication_logged(struct world *world, uint32_t id)
     archive_look(world, id);
 }
 
-/* --- events and sockets ----------------------------------------------------------------------- */
+/* --- Events and sockets ----------------------------------------------------------------------- */
 
 static void tick(struct world *world, uint32_t id)
 {
@@ -373,7 +377,7 @@ static void tick(struct world *world, uint32_t id)
     archive_look(world, id);
 }
 
-/* The answer is handled in an event of its own, because the session is still in use here. */
+/* The response is handled in an event of its own, because the session is still in use here. */
 void replication_answered(struct world *world, uint32_t id, uint32_t session,
                           const struct message *answer)
 {

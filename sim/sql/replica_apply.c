@@ -1,10 +1,12 @@
 /*
- * The SQL thread of a MySQL replica executes and commits each transaction of the relay log again.
+ * Implements the SQL thread of a MySQL replica, which executes and commits each transaction of the
+ * relay log again.
  *
  * The coordinator parses the relay log at recovery_speed and dispatches transactions that change
  * different rows to replica_parallel_workers workers. The workers commit in the source's order
  * through the replica's own log, so only that many transactions can share an fsync. DDL, and a
- * transaction that has to wait for a lock, runs alone in a session. Places are the source's.
+ * transaction that has to wait for a lock, runs alone in a session. Log positions in this file are
+ * the source's.
  */
 #include "sim/sql/replica_state.h"
 
@@ -50,7 +52,7 @@ static bool needs_session(const struct world *world, uint32_t id, const struct s
     return table->waiters.count != 0 || row_is_locked(&set, record);
 }
 
-/* Does an unfinished transaction change the same row? */
+/* Returns whether an unfinished transaction changes the same row. */
 static bool depends(const struct world *world, const struct relay *relay, uint32_t applied,
                     const struct sql_record *record)
 {
@@ -125,7 +127,8 @@ static bool dispatch(struct world *world, uint32_t id, uint32_t applied)
     return true;
 }
 
-/* Skips the transactions that have come back in a ring, once all earlier ones are in the log. */
+/* Skips the replica's own transactions that return in circular replication, once all earlier
+ * ones are in the log. */
 static void skip_own(struct world *world, uint32_t id, uint32_t received)
 {
     struct relay *relay = &copies_of(world, id)->relay;

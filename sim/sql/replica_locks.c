@@ -1,6 +1,7 @@
 /*
- * PostgreSQL logs an AccessExclusiveLock when a transaction takes it, and a standby holds the same
- * lock until it replays the end of that transaction. The standby uses one session for each lock.
+ * Replicates exclusive table locks. PostgreSQL logs an AccessExclusiveLock when a transaction takes
+ * it, and a standby holds the same lock until it replays the end of that transaction. The standby
+ * uses one session for each lock.
  */
 #include "sim/sql/replica_state.h"
 

@@ -1,4 +1,7 @@
-/* The standby's side: it connects, takes a first copy, writes the log and says how far it is. */
+/*
+ * Implements the standby's side of replication. It connects to the primary, takes the initial copy,
+ * writes the log that it receives and reports its progress.
+ */
 #include "sim/sql/replica_state.h"
 
 #include "sim/machine/machine.h"
@@ -20,7 +23,7 @@ void receiver_close(struct world *world, uint32_t id)
     r->socket = r->streams = r->copying = 0;
 }
 
-/* Both try again at once when a stream breaks, and then at intervals. */
+/* Both databases reconnect at once when a stream breaks, and then at intervals. */
 static void receiver_retry(struct world *world, uint32_t id)
 {
     struct receiver *r = &copies_of(world, id)->receiver;
@@ -84,7 +87,7 @@ static void status_send(struct world *world, uint32_t id, bool anyway)
 {
     struct receiver *r = &copies_of(world, id)->receiver;
     const struct sql_log *log = &sql_of(world, id)->log;
-    /* MySQL says only what its relay log has. */
+    /* MySQL reports only the position of its relay log. */
     bool all = is_postgres(world, id);
     const uint32_t has[3] = {all ? log->wal.written : relay_received(world, id, NULL),
                              all ? log->wal.synced : 0, all ? log->replayed : 0};
@@ -122,7 +125,7 @@ void receiver_tick(struct world *world, uint32_t id)
     }
 }
 
-/* --- it cannot follow ------------------------------------------------------------------------- */
+/* --- Rejection by the primary ----------------------------------------------------------------- */
 
 static const char *const postgres_refusals[] = {
     [COPY_FOREIGN] = "FATAL:  database system identifier differs between the primary and standby",
@@ -175,7 +178,7 @@ static void fork_log(struct world *world, uint32_t id, uint32_t timeline)
     component_log_often(world, id, line);
 }
 
-/* PostgreSQL asks again and again; MySQL's I/O thread ends. */
+/* PostgreSQL keeps retrying, whereas MySQL's I/O thread exits. */
 static void refused(struct world *world, uint32_t id, const struct message *message)
 {
     struct copies *c = copies_of(world, id);
@@ -192,7 +195,7 @@ static void refused(struct world *world, uint32_t id, const struct message *mess
         receiver_retry(world, id);
 }
 
-/* --- the first copy --------------------------------------------------------------------------- */
+/* --- The initial copy ------------------------------------------------------------------------- */
 
 static void copy_failed(struct world *world, uint32_t id, bool full)
 {
@@ -238,7 +241,7 @@ void receiver_copied(struct world *world, uint32_t id, bool failed)
     bool opens = r->bare || sql_of(world, id)->phase == SQL_UP;
     receiver_close(world, id);
     if (!opens)
-        return; /* it is ending */
+        return; /* The database is shutting down. */
     if (!r->bare)
         sql_shut(world, id);
     r->bare = r->anew = 0;
@@ -256,7 +259,7 @@ void backup_copy_anew(struct world *world, uint32_t id)
     copies_of(world, id)->receiver.retry = copy_after(world, id, 0, COPY_EVENT_CONNECT, 0);
 }
 
-/* --- the stream ------------------------------------------------------------------------------- */
+/* --- Streaming -------------------------------------------------------------------------------- */
 
 static void stream_began(struct world *world, uint32_t id, const struct message *message)
 {
@@ -307,7 +310,7 @@ static void receiver_read(struct world *world, uint32_t id)
     while (r->socket != 0 && tcp_receive(world, r->socket, id, &message)) {
         r->heard_ns = world->now_ns;
         if (db->phase == SQL_ENDS)
-            continue; /* its last checkpoint is under way */
+            continue; /* The shutdown checkpoint is in progress. */
         if (message.type == COPY_RECORDS)
             records_came(world, id, &message);
         else if (message.type == COPY_STREAMS && message.payload != 0)

@@ -1,6 +1,6 @@
 /*
- * The relay log of a MySQL replica holds what the replica has received but not durably committed.
- * It is never fsynced. Places in this file are the source's.
+ * Manages the relay log of a MySQL replica, which holds what the replica has received but not
+ * durably committed. It is never fsynced. Log positions in this file are the source's.
  */
 #include "sim/sql/replica_state.h"
 

@@ -1,15 +1,17 @@
 /*
- * A PostgreSQL standby replays its WAL, and cancels the queries that delay the replay for too long.
+ * Replays the WAL on a PostgreSQL standby, and cancels the queries that delay the replay for too
+ * long.
  *
- * Tables have no pages here.  So an update that comes PRUNE_NS after the last cleanup is the next
- * one: it removes the row versions that were dead by then, as pruning and VACUUM do.
+ * Tables have no pages here, so an update that comes at least PRUNE_NS after the last cleanup
+ * counts as the next cleanup. It removes the row versions that were dead by then, as pruning and
+ * VACUUM do.
  */
 #include "sim/sql/replica_state.h"
 
 #include "sim/sql/lock_queue.h"
 
 #define PRUNE_NS (200 * MS_NS)
-#define PRUNES   (1ull << 32) /* in the number of COPY_EVENT_REPLAYED */
+#define PRUNES   (1ull << 32) /* A flag in the number of COPY_EVENT_REPLAYED. */
 
 static bool takes_table(const struct sql_record *record)
 {
@@ -23,7 +25,8 @@ static bool prunes(const struct world *world, uint32_t id, const struct sql_reco
            record->time_ns >= copies_of(world, id)->replay.pruned_ns + PRUNE_NS;
 }
 
-/* Programs read with READ COMMITTED; a person's transaction keeps its first snapshot. */
+/* Applications read with READ COMMITTED, but an admin session's transaction keeps its first
+ * snapshot. */
 static bool is_in_the_way(const struct replay *replay, const struct sql_session *session)
 {
     bool runs = session->state == SESSION_RUNS || session->state == SESSION_SLEEPS;
@@ -65,7 +68,7 @@ static bool lock_waits(struct world *world, uint32_t id, const struct sql_record
     return session != 0 && sql_session(world, db, session)->state == SESSION_WAITS_TABLE;
 }
 
-/* It looks again after 1 ms, 2 ms ... 1 s, as WaitExceedsMaxStandbyDelay does. */
+/* Checks again after 1 ms, 2 ms and so on up to 1 s, as WaitExceedsMaxStandbyDelay does. */
 static bool must_wait(struct world *world, uint32_t id, const struct sql_record *record)
 {
     const struct sql *db = sql_of(world, id);
@@ -97,7 +100,9 @@ static bool must_wait(struct world *world, uint32_t id, const struct sql_record 
     return true;
 }
 
-/* The last place of a step: whole transactions, and only the first may meet a reader. */
+/* Returns the last position of the next replay step. A step consists of whole transactions, and
+ * only the first may conflict with a reader. *conflict_at is set to the record that may
+ * conflict. */
 static uint32_t step_end(const struct world *world, uint32_t id, uint32_t *meets)
 {
     const struct sql *db = sql_of(world, id);

@@ -1,11 +1,15 @@
-/* The primary's side of a standby's connection: its first copy, then the log as it grows. */
+/*
+ * Implements the primary's side of a replication connection. It sends the initial copy, and then
+ * streams the log as it grows.
+ */
 #include "sim/sql/replica_state.h"
 
 #include "sim/net/payload.h"
 #include "sim/net/tcp/tcp.h"
 
-#define SEND_BYTES  (128 * 1024ull)  /* MAX_SEND_SIZE of walsender.c */
-#define TIMEOUT_NS  (60 * SECOND_NS) /* wal_sender_timeout; MySQL's heartbeat is half of it, too */
+#define SEND_BYTES (128 * 1024ull) /* MAX_SEND_SIZE of walsender.c */
+/* wal_sender_timeout. Keepalives go out after half of it, in MySQL too. */
+#define TIMEOUT_NS  (60 * SECOND_NS)
 #define FRAME_BYTES 30u
 
 static void sender_close(struct world *world, uint32_t id, struct sender *sender)
@@ -26,17 +30,18 @@ static void sender_lost(struct world *world, uint32_t id, struct sender *sender)
 {
     trace(world, id, TRACE_REPLICA_LOST, sender->peer, 0);
     sender_close(world, id, sender);
-    waits_heard(world, id); /* the next in the list may have it already */
+    waits_heard(world, id); /* The next standby in the list may already have the commit. */
 }
 
-/* --- sending ---------------------------------------------------------------------------------- */
+/* --- Sending ---------------------------------------------------------------------------------- */
 
 static void lineage_add(struct world *world, uint32_t id, struct message *message)
 {
     struct lineage *lineage = payload_write(world, message, sizeof *lineage);
     if (lineage != NULL)
         *lineage = copies_of(world, id)->lineage;
-    message->wal.state = sql_of(world, id)->member; /* it may be removed while this is under way */
+    /* The database may be removed while this message is in transit. */
+    message->wal.state = sql_of(world, id)->member;
 }
 
 static void pieces_send(struct world *world, uint32_t id, struct sender *sender)
@@ -150,7 +155,7 @@ bool replication_holds_end(const struct world *world, uint32_t id)
     return false;
 }
 
-/* --- a standby comes -------------------------------------------------------------------------- */
+/* --- A standby connects ----------------------------------------------------------------------- */
 
 static enum copy_refusal why_not(const struct world *world, uint32_t id,
                                  const struct copy_start *start)
@@ -216,7 +221,7 @@ static void started(struct world *world, uint32_t id, struct sender *sender,
     waits_changed(world, id);
 }
 
-/* Its place; a connection of the same standby from before is closed. */
+/* Returns the index of a free sender, after closing any earlier connection of the same standby. */
 static uint32_t sender_place(struct world *world, uint32_t id, uint32_t peer)
 {
     struct copies *c = copies_of(world, id);
@@ -254,7 +259,7 @@ void replication_accept(struct world *world, uint32_t id, uint32_t socket,
     started(world, id, sender, first);
 }
 
-/* --- what it says ----------------------------------------------------------------------------- */
+/* --- Status messages from the standby --------------------------------------------------------- */
 
 static void status_heard(struct world *world, uint32_t id, struct sender *sender,
                          const struct message *status)

@@ -1,4 +1,7 @@
-/* Replication slots, and all else that keeps a database from removing its old log. */
+/*
+ * Implements replication slots, and computes how much old log the slots, the archiver and base
+ * backups retain.
+ */
 #include "sim/sql/replica_state.h"
 
 uint32_t slot_of_standby(const struct copies *c, const char *name)
@@ -126,7 +129,7 @@ uint64_t replication_kept_bytes(const struct world *world, uint32_t id)
     uint64_t bytes = replication_slot_bytes(world, id);
     if (db->set.archive_mode && !db->replication.standby)
         bytes = larger(bytes, behind(db, c->archiver.lsn));
-    /* pg_basebackup has a slot for as long as it runs. */
+    /* pg_basebackup holds a slot for as long as it runs. */
     for (uint32_t i = 0; i < c->senders.count; i++)
         if (sender_at(world, c, i)->state == SENDER_BACKUP)
             bytes = larger(bytes, behind(db, sql_lsn(world, db, sender_at(world, c, i)->sent)));

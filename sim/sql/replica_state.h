@@ -1,4 +1,4 @@
-/* What a database knows of its copies and backups: read by replica*.c and backup*.c only. */
+/* A database's replication and backup state. It is private to replica*.c and backup*.c. */
 #ifndef SIM_SQL_REPLICA_STATE_H
 #define SIM_SQL_REPLICA_STATE_H
 
@@ -8,27 +8,29 @@
 #define COPY_PIECE_BYTES   (1024 * 1024ull)
 #define REPLAY_STEP_BYTES  (64 * 1024ull)
 #define NO_LOCK_TIMEOUT_NS (365 * 86400 * SECOND_NS)
-#define COPY_HEADER_BYTES  1024u /* what a backup has besides rows */
+#define COPY_HEADER_BYTES  1024u /* Size of a backup in addition to its rows. */
 
-/* The first `count` records of a log, as the vault has them. */
+/* Identifies the first `count` records of a log, as stored in branch `line` of the vault
+ * (backup_vault.c). */
 struct tip {
     uint32_t line, count;
 };
 
-/* Where a database's data comes from.  Copies inherit it. */
+/* The origin of a database's data. Standbys inherit it. */
 struct lineage {
-    uint64_t system;    /* PostgreSQL's system identifier */
-    uint64_t loaded_ns; /* a dump was loaded: its standbys get that as they get any statement */
+    uint64_t system; /* PostgreSQL's system identifier */
+    /* When a dump was last loaded. Standbys receive the load like any other statements. */
+    uint64_t loaded_ns;
     uint32_t timeline, unused;
 };
 
-/* The numbers stand in message.wal. */
+/* Replication messages. The fields named below are those of message.wal. */
 enum copy_type {
     COPY_START = PROTOCOL_SQL_COPY << PROTOCOL_SHIFT, /* payload: struct copy_start */
-    COPY_STREAMS, /* state: its member; payload: struct lineage */
-    COPY_REFUSED, /* state: why; first: its timeline */
+    COPY_STREAMS, /* state: the primary's ledger member; payload: struct lineage */
+    COPY_REFUSED, /* state: enum copy_refusal; first: the primary's timeline */
     COPY_PIECE,
-    COPY_WHOLE,   /* the last piece.  first, last: its tip; else as COPY_STREAMS */
+    COPY_WHOLE,   /* The last chunk. first, last: its tip; otherwise like COPY_STREAMS */
     COPY_RECORDS, /* first, last; payload: the records */
     COPY_STATUS,  /* written, synced, applied */
     COPY_ALIVE
@@ -41,7 +43,7 @@ struct copy_start {
     uint32_t count, anew;
 };
 
-/* Of each, u64[3] is the era in which it was asked for. */
+/* In each event, u64[3] is the `era` in which it was scheduled. */
 enum copy_event {
     COPY_EVENT_TICK = COPY_EVENTS,
     COPY_EVENT_CONNECT,
@@ -58,37 +60,37 @@ enum copy_event {
 
 enum sender_state { SENDER_FREE, SENDER_BACKUP, SENDER_CATCHUP, SENDER_STREAMING };
 
-/* A walsender, a binlog dump thread. */
+/* A walsender or a binlog dump thread. */
 struct sender {
     char name[SLOT_NAME_BYTES];
     uint32_t socket, peer;
     uint32_t state;    /* enum sender_state */
-    uint32_t priority; /* in synchronous_standby_names, from 1; 0: it is not there */
+    uint32_t priority; /* Position in synchronous_standby_names, from 1, or 0 if not listed. */
     uint32_t sent;
-    uint32_t has[3];     /* written, synced, applied */
-    uint32_t slot;       /* index + 1, 0 none */
-    uint32_t line;       /* of its base backup */
-    uint64_t bytes_left; /* of that */
+    uint32_t has[3];     /* Positions that the standby has written, synced and applied. */
+    uint32_t slot;       /* Index + 1, or 0 for no slot. */
+    uint32_t line;       /* The vault branch of its base backup. */
+    uint64_t bytes_left; /* Bytes of the base backup that remain to be sent. */
     uint64_t heard_ns, said_ns;
 };
 
 struct slot {
-    char name[SLOT_NAME_BYTES]; /* "": free */
+    char name[SLOT_NAME_BYTES]; /* "" if the slot is free. */
     uint64_t lsn;
     uint32_t lost, unused;
 };
 
 struct receiver {
-    char source[NAME_BYTES]; /* replicaof, as it was acted on */
+    char source[NAME_BYTES]; /* The value of replicaof that is in effect. */
     uint32_t socket;
     uint32_t streams;
-    uint32_t refusal;         /* enum copy_refusal: the last one */
-    uint32_t failed;          /* 1: the last attempt came to nothing */
-    uint32_t bare;            /* 1: it has no copy yet, and is shut */
-    uint32_t anew;            /* 1: a person wants a new copy */
-    uint32_t copying;         /* 1: pieces come; 2: they are on their way to the disk */
-    uint32_t told[3];         /* in the last COPY_STATUS */
-    uint32_t stopped, unused; /* STOP REPLICA IO_THREAD */
+    uint32_t refusal;         /* The last enum copy_refusal. */
+    uint32_t failed;          /* 1 if the last connection attempt failed. */
+    uint32_t bare;            /* 1 if the standby has no data yet and refuses sessions. */
+    uint32_t anew;            /* 1 if a new full copy was requested. */
+    uint32_t copying;         /* 1 while chunks arrive, and 2 while they are being fsynced. */
+    uint32_t told[3];         /* The positions in the last COPY_STATUS. */
+    uint32_t stopped, unused; /* `stopped` is set by STOP REPLICA IO_THREAD. */
     struct tip copy;
     struct lineage copy_lineage;
     uint64_t heard_ns, said_ns;
@@ -97,59 +99,60 @@ struct receiver {
 
 struct replay {
     uint32_t busy;
-    uint32_t synced, chunk; /* the log on the disk, and where its newest piece begins */
+    uint32_t synced, chunk; /* End of the log on disk, and start of its newest chunk. */
     uint32_t promoting;
-    uint64_t receipt_ns; /* XLogReceiptTime: when the replay last kept up */
-    uint64_t blocked_ns; /* since when; 0: it is not */
+    uint64_t receipt_ns; /* XLogReceiptTime: when the replay was last caught up. */
+    uint64_t blocked_ns; /* When the replay became blocked, or 0. */
     uint64_t wait_ns;
-    uint64_t pruned_ns;  /* commit time of the last update that cleaned up */
-    uint64_t horizon_ns; /* when it was shown here */
+    uint64_t pruned_ns;  /* Commit time of the last update that counted as a cleanup. */
+    uint64_t horizon_ns; /* When that update was replayed here. */
     event_id conflict;
     /* The rest is the state of MySQL's SQL thread. */
-    uint32_t workers;            /* Transactions that are dispatched but not visible yet. */
-    uint32_t session, statement; /* The session that runs one alone, and the place it executes. */
+    uint32_t workers; /* Transactions that are dispatched but not visible yet. */
+    /* The session that runs one transaction alone, and the position that it executes. */
+    uint32_t session, statement;
     uint32_t stopped, retries;
     uint32_t error, error_table; /* The enum sql_error that stopped the thread. */
     uint32_t unused;
 };
 
 struct relay {
-    struct vector records; /* The source's records from place base + 1 on. */
+    struct vector records; /* The source's records from position base + 1 on. */
     uint32_t base, parsed, dispatched, unused;
     uint64_t file_bytes;
 };
 
 struct waiting_for {
-    uint32_t wanted, any;    /* synchronous_standby_names */
-    uint32_t confirmed[3];   /* as sender.has */
-    uint32_t alone;          /* 1: semi-sync has given up */
-    uint32_t oldest, unused; /* the first commit that waits for semi-sync, */
-    uint64_t oldest_ns;      /* and since when */
+    uint32_t wanted, any;    /* From synchronous_standby_names. */
+    uint32_t confirmed[3];   /* Indexed like sender.has. */
+    uint32_t alone;          /* 1 if semi-sync has timed out and fallen back to asynchronous. */
+    uint32_t oldest, unused; /* The first commit that is waiting for semi-sync. */
+    uint64_t oldest_ns;      /* When that commit began to wait. */
     event_id timer;
 };
 
 enum job_kind { JOB_FREE, JOB_DUMP = BACKUP_DUMP, JOB_BASE, JOB_ARCHIVE, JOB_RESTORE };
 
-/* A file on its way between the database and a machine. */
+/* A file transfer between the database and a machine. */
 struct job {
     char name[48];
     uint32_t kind;           /* enum job_kind */
-    uint32_t machine, order; /* the other machine */
+    uint32_t machine, order; /* The remote machine. */
     uint32_t begun;
     struct tip tip;
-    uint32_t base;   /* of a restore: records that the backup itself has */
-    uint32_t member; /* whose they are */
+    uint32_t base;   /* For a restore, the number of records in the backup itself. */
+    uint32_t member; /* The ledger member that those records belong to. */
     uint64_t system;
-    uint64_t offset; /* in the file, where it begins */
+    uint64_t offset; /* Where the transfer starts in the file. */
     uint64_t bytes, moved, piece;
-    uint64_t plain_bytes; /* the first so many are only copied; the others are rows to work on */
+    uint64_t plain_bytes; /* Leading bytes that are only copied. The rest are rows to process. */
     uint64_t moved_ns;
     struct dump_locks locks;
 };
 
 struct archiver {
     struct archiver_row counts;
-    uint64_t lsn; /* all before it is in the archive */
+    uint64_t lsn; /* All WAL before this LSN is archived. */
     uint64_t switched_ns, retry_ns;
     uint32_t busy, tries;
 };
@@ -163,7 +166,7 @@ struct copies {
     struct relay relay;
     struct waiting_for waits;
     struct archiver archiver;
-    struct tip kept; /* what the vault has of its log */
+    struct tip kept; /* The part of this database's log that the vault holds. */
     uint32_t running, era;
     uint64_t disk_gone_ns;
     event_id tick;
@@ -188,12 +191,12 @@ static inline bool is_postgres(const struct world *world, uint32_t id)
 {
     return sql_dialect_of(world, id) == SQL_POSTGRES;
 }
-/* Logs that have the same record at a place agree up to there. */
+/* Two logs that have the same record at a position are equal up to that position. */
 static inline bool same_commit(const struct sql_record *a, const struct sql_record *b)
 {
     return a->origin == b->origin && a->time_ns == b->time_ns && a->end == b->end;
 }
-/* As the binary log has it. */
+/* Returns the record as it appears in the binary log. */
 static inline struct sql_record record_logged(struct sql_record record)
 {
     if ((record.flags & RECORD_NO_BINLOG) != 0) {
@@ -209,15 +212,17 @@ event_id copy_after(struct world *world, uint32_t id, uint64_t delay_ns, enum co
                     uint64_t number);
 void copy_work(struct world *world, uint32_t id, uint64_t cost_ns, enum copy_event what,
                uint64_t number);
-/* A line of the log in PostgreSQL's or MySQL's words (NULL: none); {0} is `what`. */
+/* Logs the PostgreSQL or the MySQL message, whichever applies. NULL logs nothing, and {0} is
+ * replaced by `what`. */
 void copy_log(struct world *world, uint32_t id, const char *postgres, const char *mysql,
               const char *what);
 struct message copy_message(enum copy_type type, uint32_t bytes);
-/* The log is these records from now on.  Behind `base` they came through a binary log. */
+/* Replaces the log with the records of `tip`. The records after `base` came through a binary
+ * log. */
 void copy_install(struct world *world, uint32_t id, struct tip tip, uint32_t base,
                   enum ledger_cause cause);
 void copy_promoted(struct world *world, uint32_t id);
-void copy_follow(struct world *world, uint32_t id); /* acts on replicaof */
+void copy_follow(struct world *world, uint32_t id); /* Applies a change of replicaof. */
 
 /* --- replica_send.c --------------------------------------------------------------------------- */
 
@@ -232,7 +237,8 @@ void receiver_connect(struct world *world, uint32_t id);
 void receiver_close(struct world *world, uint32_t id);
 void receiver_socket(struct world *world, uint32_t id, enum socket_event what);
 void receiver_copied(struct world *world, uint32_t id, bool failed);
-void receiver_tell(struct world *world, uint32_t id); /* how far it is, if that has changed */
+/* Reports the standby's positions if they have changed. */
+void receiver_tell(struct world *world, uint32_t id);
 void receiver_tick(struct world *world, uint32_t id);
 const char *receiver_error(const struct world *world, uint32_t id);
 void replay_next(struct world *world, uint32_t id);
@@ -241,7 +247,8 @@ void replay_done(struct world *world, uint32_t id, uint64_t number);
 
 /* --- replica_relay.c, replica_apply.c (MySQL), replica_locks.c (PostgreSQL) ------------------- */
 
-/* These return the last place of the source that is in the replica's own log, or was received. */
+/* These return the source's last position that is in the replica's own log, or that was
+ * received. */
 uint32_t relay_committed(const struct world *world, uint32_t id);
 uint32_t relay_received(const struct world *world, uint32_t id, struct sql_record *last);
 bool relay_append(struct world *world, uint32_t id, const struct sql_record *records,
@@ -260,11 +267,13 @@ void standby_locks_recover(struct world *world, uint32_t id);
 
 /* --- replica_wait.c, replica_slots.c ---------------------------------------------------------- */
 
-void waits_changed(struct world *world, uint32_t id); /* settings, or who is connected */
+/* Call this when the settings or the connected standbys change. */
+void waits_changed(struct world *world, uint32_t id);
 void waits_heard(struct world *world, uint32_t id);
 void waits_timer(struct world *world, uint32_t id);
 bool waits_is_sync(const struct world *world, const struct copies *c, uint32_t sender);
-uint32_t slot_of_standby(const struct copies *c, const char *name); /* index + 1, 0 none */
+/* Returns the index + 1, or 0. */
+uint32_t slot_of_standby(const struct copies *c, const char *name);
 void slots_tick(struct world *world, uint32_t id);
 
 /* --- backup_vault.c --------------------------------------------------------------------------- */
@@ -277,22 +286,23 @@ struct tip vault_until(const struct world *world, struct tip tip, uint64_t time_
 
 /* --- backup.c, backup_archive.c, backup_restore.c --------------------------------------------- */
 
-/* What stands in the marks of a backup's file. */
+/* The metadata of a backup, stored in its file's `mark`. */
 struct backup_label {
     uint16_t kind; /* enum backup_kind */
     uint16_t database_kind;
     uint32_t member;
     struct tip tip;
-    uint64_t first_lsn; /* of an archive */
-    uint64_t bytes;     /* it is whole when it has so many */
+    uint64_t first_lsn; /* Only for an archive. */
+    uint64_t bytes;     /* The size of the complete file. */
     uint64_t began_ns;
     uint64_t system;
 };
-/* The machine's next backup, from 0 on; 0: there is none. */
+/* Returns the machine's next backup file after `file`, which starts at 0. Returns 0 at the end. */
 uint32_t backup_next(const struct world *world, uint32_t machine, uint32_t file,
                      struct backup_label *label);
 void backup_label_put(struct world *world, uint32_t file, const struct backup_label *label);
-uint32_t backup_shown(const struct world *world, uint32_t id); /* the last place that readers see */
+/* Returns the last log position that is visible to readers. */
+uint32_t backup_shown(const struct world *world, uint32_t id);
 uint32_t backup_file(struct world *world, uint32_t id, const struct job *job);
 void job_add(struct world *world, uint32_t id, const struct job *job);
 void job_step(struct world *world, uint32_t id, uint32_t i);
@@ -304,7 +314,7 @@ void archive_ended(struct world *world, uint32_t id, const struct job *job, bool
 void restore_begin(struct world *world, uint32_t id, const struct job *job);
 void restore_ended(struct world *world, uint32_t id, const struct job *job, const char *failure);
 
-/* What comes in is kept in this file of the database until it is whole. */
+/* The database stores an incoming copy or backup in this file until it is complete. */
 #define COPY_INCOMING "incoming.tmp"
 void incoming_remove(struct world *world, uint32_t id);
 

@@ -1,4 +1,7 @@
-/* What people see of replication: the lag, the rows of the status tables, the messages' names. */
+/*
+ * Reports the state of replication: the lag, the rows of the status views, and the names of the
+ * messages.
+ */
 #include "sim/sql/replica_state.h"
 
 uint32_t replication_replicas(const struct world *world, uint32_t id)
@@ -10,7 +13,7 @@ uint32_t replication_replicas(const struct world *world, uint32_t id)
     return count;
 }
 
-/* Of a log's first `end` records, those behind `has`. */
+/* Returns the size and age of the records after position `has`, up to `end`. */
 static struct replication_lag lag_behind(const struct world *world, const struct sql *db,
                                          uint32_t has, uint32_t end)
 {

@@ -1,11 +1,14 @@
-/* Commits that wait for a copy: synchronous_standby_names, and MySQL's semi-sync. */
+/*
+ * Implements synchronous replication, in which commits wait for a replica:
+ * synchronous_standby_names and MySQL's semi-sync.
+ */
 #include "sim/sql/replica_state.h"
 
 /* --- synchronous_standby_names ---------------------------------------------------------------- */
 
 struct standby_names {
     uint32_t wanted, any;
-    uint32_t priority; /* of the name that was asked for */
+    uint32_t priority; /* Priority of the name that was looked up. */
 };
 
 static const char *blanks_skip(const char *at)
@@ -15,7 +18,7 @@ static const char *blanks_skip(const char *at)
     return at;
 }
 
-/* "": a sign stands there, or the end. */
+/* Reads one word, which is empty at punctuation or at the end of the text. */
 static const char *word_read(const char *at, struct text *word)
 {
     text_clear(word);
@@ -25,7 +28,8 @@ static const char *word_read(const char *at, struct text *word)
     return blanks_skip(at);
 }
 
-/* `[FIRST|ANY] N (`; without one `at` itself.  NULL: it is wrong. */
+/* Parses the prefix `[FIRST|ANY] N (` and returns the text after it. Returns `at` if there is no
+ * prefix, or NULL if it is invalid. */
 static const char *head_read(const char *at, struct standby_names *names)
 {
     char buffer[NAME_BYTES];
@@ -91,7 +95,8 @@ bool waits_is_sync(const struct world *world, const struct copies *c, uint32_t s
     return counts(own) && before < c->waits.wanted;
 }
 
-/* The last place that enough of the synchronous ones have; 0: there are too few. */
+/* Returns the last position that enough synchronous standbys have reached, or 0 if no new
+ * position qualifies. */
 static uint32_t place_of_enough(const struct world *world, const struct copies *c, unsigned how)
 {
     uint32_t best = 0;
@@ -107,7 +112,7 @@ static uint32_t place_of_enough(const struct world *world, const struct copies *
     return best;
 }
 
-/* --- semi-sync -------------------------------------------------------------------------------- */
+/* --- Semi-sync -------------------------------------------------------------------------------- */
 
 static bool semi_sync_is_set(const struct sql *db)
 {
@@ -121,7 +126,8 @@ bool replication_semi_sync(const struct world *world, uint32_t id)
            !copies_of(world, id)->waits.alone;
 }
 
-/* It is on again when a replica has all. */
+/* Updates the confirmed position, and returns whether it advanced. Semi-sync switches back on
+ * when a replica has caught up. */
 static bool semi_sync_heard(struct world *world, uint32_t id)
 {
     struct copies *c = copies_of(world, id);
@@ -161,7 +167,7 @@ void waits_timer(struct world *world, uint32_t id)
     sql_commits_confirm(world, id);
 }
 
-/* --- both ------------------------------------------------------------------------------------- */
+/* --- Both databases --------------------------------------------------------------------------- */
 
 bool replication_confirms(struct world *world, uint32_t id, unsigned level, uint64_t position)
 {

@@ -1,7 +1,7 @@
 /*
- * Copies of a database: standbys and replicas, who waits for them, slots, and promotion.
+ * Database replication: standbys and replicas, synchronous commits, slots and promotion.
  *
- * A position is a number of commits in the database's log; the log says how many bytes that is.
+ * A position counts the records in the database's log, and the log maps it to a size in bytes.
  */
 #ifndef SIM_SQL_REPLICATION_H
 #define SIM_SQL_REPLICATION_H
@@ -9,85 +9,95 @@
 #include "sim/ledger/ledger.h"
 #include "sim/net/protocol.h"
 
-/* Events from this number on, and sockets with this bit in their cookie, are the copies' own. */
+/* Events from this number on, and sockets with this bit in their cookie, belong to replication. */
 #define COPY_EVENTS 128u
 #define COPY_COOKIE (1ull << 62)
 
 struct replication {
-    ref state;             /* replica_state.h; 0 until the database has to do with copies */
-    uint32_t standby;      /* 1: it takes no writes */
-    struct vector skipped; /* The records that came back to it in a ring (sql_errant.c). */
+    ref state;             /* See replica_state.h. It is 0 until replication_init. */
+    uint32_t standby;      /* 1 if the database is a standby or replica. */
+    struct vector skipped; /* Its own records, returned by circular replication (sql_errant.c). */
 };
 
-/* --- what the database tells; each covers the backups, too ------------------------------------ */
+/* --- Notifications from the database, which also drive the backups ---------------------------- */
 
-void replication_init(struct world *world, uint32_t id);  /* it was added */
-void replication_start(struct world *world, uint32_t id); /* recovery is over */
-void replication_gone(struct world *world, uint32_t id);  /* its process ended, in any way */
+void replication_init(struct world *world, uint32_t id);  /* The database was added. */
+void replication_start(struct world *world, uint32_t id); /* Recovery has finished. */
+/* The process has exited, for any reason. */
+void replication_gone(struct world *world, uint32_t id);
 void replication_removed(struct world *world, uint32_t id);
-void replication_changed(struct world *world, uint32_t id); /* parameters were set */
+void replication_changed(struct world *world, uint32_t id); /* Parameters were set. */
 void replication_event(struct world *world, uint32_t id, const struct event *event);
 void replication_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what);
-/* The first message of an accepted connection is not a client's: the socket is the copies' now. */
+/* Takes over an accepted connection whose first message is not a client's. */
 void replication_accept(struct world *world, uint32_t id, uint32_t socket,
                         const struct message *first);
 void replication_logged(struct world *world,
-                        uint32_t id); /* more of the log is written or synced */
+                        uint32_t id); /* More of the log was written or synced. */
 
-/* The log was cut by a crash, a restore or the loss of the disk. */
+/* The log was truncated by a crash, a restore or the loss of the disk. */
 void replication_cut(struct world *world, uint32_t id, enum ledger_cause cause);
 /* A session has taken an exclusive table lock, or one with `lock_logged` has released its locks. */
 void replication_locked(struct world *world, uint32_t id, uint32_t session);
 void replication_unlocked(struct world *world, uint32_t id, uint32_t session);
-/* Receives the answers of the sessions from sql_applier_open. */
+/* Receives the responses of the sessions from sql_applier_open. */
 void replication_answered(struct world *world, uint32_t id, uint32_t session,
                           const struct message *answer);
 
 struct sql_record;
-/* Whether a record of the source is an errant commit of this database, which has come back. */
+/* Returns whether a record of the source is an errant commit of this database that has come
+ * back. */
 bool errant_is_own(const struct world *world, uint32_t id, const struct sql_record *record);
-/* Passes over the source's next record without logging it.  Returns false if the region is full. */
+/* Skips the source's next record without logging it. Returns false if the region is full. */
 bool errant_skip(struct world *world, uint32_t id, const struct sql_record *record);
 
-/* --- what the database asks ------------------------------------------------------------------- */
+/* --- Queries from the database ---------------------------------------------------------------- */
 
-/* May the commit at this position have its OK?  level: synchronous_commit.  After a false the
- * database is told when to ask again. */
+/* Returns whether the commit at this position may be acknowledged. `level` is its
+ * synchronous_commit. After false, sql_commits_confirm is called when it is worth checking
+ * again. */
 bool replication_confirms(struct world *world, uint32_t id, unsigned level, uint64_t position);
-/* PostgreSQL ends in good order only when each connected standby has synced all. */
+/* Returns true while a PostgreSQL shutdown must wait, because a connected standby has not synced
+ * all WAL. */
 bool replication_holds_end(const struct world *world, uint32_t id);
-/* Bytes at the end of the log that slots and the archive still need. */
+/* Returns how many bytes at the end of the log the slots and the archiver still need. */
 uint64_t replication_kept_bytes(const struct world *world, uint32_t id);
-/* Of these, for slots. */
+/* Returns the same for the slots only. */
 uint64_t replication_slot_bytes(const struct world *world, uint32_t id);
-/* The values of replicaof and synchronous_standby_names ("" for none); word of the error: `row`. */
+/* These validate replicaof and synchronous_standby_names ("" for none). An error points at the
+ * parameter `row`. */
 bool replication_check_source(struct world *world, uint32_t id, const char *name, unsigned row,
                               struct error *error);
 bool replication_check_names(const char *names, unsigned row, struct error *error);
 
-/* --- metrics ---------------------------------------------------------------------------------- */
+/* --- Metrics ---------------------------------------------------------------------------------- */
 
-uint32_t replication_source(const struct world *world, uint32_t id);   /* 0: it copies nobody */
-uint32_t replication_replicas(const struct world *world, uint32_t id); /* that get its log now */
+/* Returns the database that this one replicates, or 0. */
+uint32_t replication_source(const struct world *world, uint32_t id);
+/* Returns how many replicas are receiving the log now. */
+uint32_t replication_replicas(const struct world *world, uint32_t id);
 bool replication_semi_sync(const struct world *world, uint32_t id);
-/* The last place of `source` that `id` has received, applied or not; 0 if their logs differ. */
+/* Returns the last position of `source` that `id` has received, applied or not, or 0 if their
+ * logs differ. */
 uint32_t replication_received(const struct world *world, uint32_t id, uint32_t source);
-/* What a standby does not show yet, and the age of the oldest of it; of a primary the most of all
- * that name it, connected or not. */
+/* The size of the log that is not visible on a standby yet, and the age of its oldest record.
+ * For a primary, this is the largest lag among the standbys that name it, connected or not. */
 struct replication_lag {
     uint64_t bytes, time_ns;
 };
 struct replication_lag replication_lag(const struct world *world, uint32_t id);
 
-/* --- for people ------------------------------------------------------------------------------- */
+/* --- Admin commands --------------------------------------------------------------------------- */
 
-/* False: it is no standby, or does not serve.  It is a primary when it has replayed all it has. */
+/* Promotes a standby, which becomes a primary once it has replayed everything that it has.
+ * Returns false if the database is not a standby or is not serving. */
 bool replication_promote(struct world *world, uint32_t id);
 
 /* START REPLICA and STOP REPLICA, for the I/O thread, the SQL thread or both. */
 void replication_set_running(struct world *world, uint32_t id, bool io, bool sql, bool running);
 
-/* A row of pg_stat_replication, of SHOW REPLICAS; from 0 on, false: there are no more. */
+/* A row of pg_stat_replication or SHOW REPLICAS. replication_row counts from 0 and returns false
+ * after the last row. */
 struct replica_row {
     uint32_t component;
     uint32_t priority;      /* sync_priority */
@@ -98,21 +108,23 @@ struct replica_row {
 };
 bool replication_row(const struct world *world, uint32_t id, uint32_t i, struct replica_row *row);
 
-/* pg_stat_wal_receiver, SHOW REPLICA STATUS; false: it is no standby. */
+/* pg_stat_wal_receiver or SHOW REPLICA STATUS. replication_receiver returns false if the
+ * database is not a standby. */
 struct receiver_row {
-    uint32_t source; /* component; 0: nobody has that name */
+    uint32_t source; /* The source component, or 0 if none has that name. */
     bool streaming;
-    bool stopped;      /* MySQL's I/O thread has ended with `error` */
-    const char *error; /* the last one, "" none */
+    bool stopped;      /* MySQL's I/O thread was stopped, or has exited with `error`. */
+    const char *error; /* The last error, or "". */
     bool applying;     /* MySQL's SQL thread is running. */
     char apply_error[160];
     uint64_t received_lsn, replayed_lsn;
-    uint64_t replayed_ns; /* pg_last_xact_replay_timestamp; 0: none */
-    uint64_t behind_ns;   /* Seconds_Behind_Source: of what it has received, so 0 on a dead line */
+    uint64_t replayed_ns; /* pg_last_xact_replay_timestamp, or 0. */
+    /* Seconds_Behind_Source. It covers only received records, so it is 0 on a dead link. */
+    uint64_t behind_ns;
 };
 bool replication_receiver(const struct world *world, uint32_t id, struct receiver_row *row);
 
-/* A standby uses the slot that has its name, with _ for -. */
+/* A standby uses the slot that has its name, with _ in place of -. */
 #define SLOT_NAME_BYTES 64u
 #define SLOTS_MOST      10u /* max_replication_slots */
 enum slot_result {

@@ -143,7 +143,7 @@ uint32_t row_last_node(const struct world *world, const struct table_data *table
     return last;
 }
 
-/* --- reading ---------------------------------------------------------------------------------- */
+/* --- Reading ---------------------------------------------------------------------------------- */
 
 /* Returns the record that the view sees, or NULL if it sees the row's initial state. */
 static const struct sql_record *visible_record(const struct row_view *view,

@@ -1,9 +1,9 @@
 /*
  * The rows of a declared table in one database: an ordered index, and the versions of each row.
  *
- * A row is identified by its key and a serial number, which tells rows with the same key apart. The
- * initial rows have no node until they are changed, so a billion of them cost nothing. Each node
- * sums up its subtree, so counting and skipping rows take logarithmic time.
+ * A row is identified by its key and a serial number, which distinguishes rows with the same key.
+ * The initial rows have no node until they are changed, so a billion of them cost nothing. Each
+ * node keeps totals for its subtree, so counting and skipping rows take logarithmic time.
  */
 #ifndef SIM_SQL_ROW_INDEX_H
 #define SIM_SQL_ROW_INDEX_H
@@ -22,8 +22,8 @@ struct row_node {
     uint32_t writer, change; /* A session, and its uncommitted change, counted from 1. */
     uint16_t exists;
     uint8_t in_doubt; /* The uncommitted change inserts or deletes the row. */
-    /* The uncommitted change keeps the value. InnoDB then writes nothing, so the writer's snapshot
-     * does not see it, but the lab needs the change to count lost updates. */
+    /* The uncommitted change keeps the value. InnoDB then writes nothing, so the writer's
+     * snapshot does not see it, but the simulator needs the change to count lost updates. */
     uint8_t unchanged;
     /* These cover the subtree. */
     uint32_t newest; /* The greatest `appeared`, or UINT32_MAX if a row is in doubt. */
@@ -34,9 +34,10 @@ struct row_node {
 };
 
 struct row_version {
-    uint32_t place; /* Of its record in the log; 0 if the record was lost. */
+    uint32_t place; /* Log position of its record, or 0 if the record was lost. */
     uint32_t previous;
-    uint32_t order; /* Snapshots use this, because commits are not always shown in log order. */
+    /* Snapshots use this, because commits do not always become visible in log order. */
+    uint32_t order;
     uint32_t request, write; /* Only the first record of a statement has the write itself. */
     uint32_t shadowed;       /* The entry that this version displaced: see replaced_link. */
 };
@@ -53,7 +54,8 @@ struct table_data {
     uint32_t has_serials;   /* Some key has had more than one row. */
     uint32_t counts_values; /* The rows are counted by value, for a foreign key. */
     uint64_t dead_nodes; /* A full scan can skip these first nodes, which hold no inserted row. */
-    /* The last generated key, its increment, and the process's life then (auto_increment.c). */
+    /* The last generated key, and the increment and process generation at that time
+     * (auto_increment.c). */
     int64_t generated_key;
     uint32_t generated_increment, generated_life;
     uint64_t last_id; /* The generated primary key of a table with unique=secondary. */
@@ -73,10 +75,10 @@ struct row_view {
     const struct sql *db;
     const struct table_data *table;
     uint32_t snapshot;
-    uint32_t session;  /* It sees this session's uncommitted changes. */
-    bool sees_inserts; /* It also finds rows that are being inserted or deleted, as InnoDB's locks
-                          do. */
-    bool dirty;        /* It sees the uncommitted changes of every session. */
+    uint32_t session; /* The reader sees this session's uncommitted changes. */
+    /* Also find rows that are being inserted or deleted, as InnoDB's locks do. */
+    bool sees_inserts;
+    bool dirty; /* The reader sees the uncommitted changes of every session. */
 };
 
 static inline struct row_node *row_node(const struct world *world, const struct table_data *table,
@@ -111,7 +113,8 @@ uint32_t row_last_node(const struct world *world, const struct table_data *table
 
 /* Returns the row's value, or NULL (with the depth of its history) if the view has no such row. */
 struct sql_value row_read(const struct row_view *view, struct row_id row);
-/* Was the row that the view sees deleted by a later commit? Its key may have a new row by now. */
+/* Returns whether the row that the view sees was deleted by a later commit. Its key may have a
+ * new row by now. */
 static inline bool row_is_gone(const struct row_view *view, struct row_id row)
 {
     const struct row_node *node =
@@ -139,10 +142,10 @@ struct table_data *table_data_need(struct world *world, uint32_t id, uint32_t nu
  * touched yet, or has dropped. */
 struct row_view rows_committed(const struct world *world, uint32_t id, uint32_t number,
                                struct table_data *empty);
-/* Makes a record with a value visible, or takes it back because it was lost. */
+/* These make a record with a value visible, or revert it because it was lost. */
 void row_show(struct world *world, uint32_t id, uint32_t place);
 void row_hide(struct world *world, uint32_t id, uint32_t place);
-/* Returns the place of the row's latest record; 0 if there is none. */
+/* Returns the log position of the row's latest record, or 0 if there is none. */
 uint32_t row_latest_place(const struct world *world, const struct sql *db, uint32_t number,
                           int64_t key, uint32_t serial);
 /* Returns the version that last replaced this value of a key; 0 if there is none. */

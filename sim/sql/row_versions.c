@@ -1,5 +1,5 @@
 /*
- * Committed versions of rows with values, and the totals that follow from them.
+ * Maintains the committed versions of rows with values, and the totals that follow from them.
  *
  * A version's depth is the depth of the version that it was computed from, plus one. An update that
  * was computed from an older version therefore drops the updates in between, which are lost.
@@ -56,7 +56,7 @@ uint32_t row_latest_place(const struct world *world, const struct sql *db, uint3
     return version != 0 ? row_version(world, view.table, version)->place : 0;
 }
 
-/* --- rows by value ---------------------------------------------------------------------------- */
+/* --- Rows by value ---------------------------------------------------------------------------- */
 
 static void value_count_add(struct world *world, struct sql *db, const struct table_data *table,
                             int64_t value, int change)
@@ -111,7 +111,7 @@ static uint32_t replaced_link(struct world *world, struct sql *db, const struct 
     return before;
 }
 
-/* --- showing and hiding ----------------------------------------------------------------------- */
+/* --- Making versions visible and reverting them ----------------------------------------------- */
 
 /* Makes a version the row's latest, and returns by how much the row's depth has grown. */
 static int64_t row_set_version(struct world *world, struct sql *db, struct table_data *table,
@@ -200,7 +200,8 @@ void row_show(struct world *world, uint32_t id, uint32_t place)
         origin.request, db->tables.last_write, replaced_link(world, db, table, node, index)};
     const int64_t lost = is_update(record) - row_set_version(world, db, table, row.node, index);
     table->lost_updates += (uint64_t)lost;
-    if (record->origin != db->member) /* The database that committed it has reported it. */
+    /* The database that committed the record has already reported any anomaly. */
+    if (record->origin != db->member)
         return;
     if (lost > 0)
         collision_report(world, table, ANOMALY_LOST_UPDATE, version->previous, origin, row.key,
@@ -222,7 +223,7 @@ void row_hide(struct world *world, uint32_t id, uint32_t place)
         return;
     struct row_node *node = row_node(world, table, index);
     uint32_t *link = &node->version;
-    /* A writable replica can show its own commit before an earlier record of its source. */
+    /* A writable replica can make its own commit visible before an earlier record of its source. */
     while (*link != 0 && row_version(world, table, *link)->place != place)
         link = &row_version(world, table, *link)->previous;
     if (*link == 0)

@@ -1,5 +1,5 @@
 /*
- * PostgreSQL's serializable snapshot isolation (SSI).
+ * Implements PostgreSQL's serializable snapshot isolation (SSI).
  *
  * A conflict leads from a reader to a concurrent transaction that writes what it read. A pivot has
  * a conflict in and a conflict out. It must fail if the writer of its conflict out commits before
@@ -7,7 +7,7 @@
  */
 #include "sim/sql/query_state.h"
 
-/* These many rows of two bigint columns fit into a page of the table and of its index. */
+/* This many rows of two bigint columns fit into a page of the table and of its index. */
 #define TABLE_PAGE_ROWS 185u
 #define INDEX_PAGE_ROWS 366u
 #define MAX_PAGE_LOCKS  2u  /* max_pred_locks_per_page */
@@ -29,8 +29,8 @@ enum { CONFLICT_IN = 1, CONFLICT_OUT = 2 };
 
 /* A predicate lock, or a write. Writes remain after their commit, newest first. */
 struct access {
-    uint32_t before, next; /* With the same space and key. */
-    uint32_t next_own;     /* Of the same transaction. */
+    uint32_t before, next; /* Links among the accesses with the same space and key. */
+    uint32_t next_own;     /* The transaction's next access. */
     uint32_t space, session;
     uint32_t is_pivot;
     uint64_t key;
@@ -84,7 +84,7 @@ static bool access_add(const struct statement *st, uint32_t space, uint64_t key,
     return true;
 }
 
-/* --- conflicts -------------------------------------------------------------------------------- */
+/* --- Conflicts -------------------------------------------------------------------------------- */
 
 static void conflict_out_commits(struct transaction *txn, uint32_t prepared)
 {
@@ -120,7 +120,7 @@ static void conflict_add(const struct statement *st, uint32_t reading, uint32_t 
         (writer->prepared != 0 ? reader : writer)->doomed = 1;
 }
 
-/* --- reads and writes ------------------------------------------------------------------------- */
+/* --- Reads and writes ------------------------------------------------------------------------- */
 
 static uint64_t page_of(const struct statement *st, const struct table_data *table, int64_t key,
                         unsigned page_rows)
@@ -144,7 +144,8 @@ bool serializable_search(const struct statement *st, const struct row_view *view
     const bool single = uses_index && first == last;
     const uint32_t space = table->number | ACCESS_WRITES | (single ? ON_ROW : ON_TABLE);
     const uint64_t key = single ? (uint64_t)first : 0;
-    bool examines = !uses_index && table->rows != 0; /* Only a row makes a doomed reader fail. */
+    /* A doomed reader fails only when it examines a row. */
+    bool examines = !uses_index && table->rows != 0;
     if (!uses_index) {
         first = INT64_MIN;
         last = INT64_MAX;
@@ -223,7 +224,7 @@ bool serializable_write(const struct statement *st, int64_t key, enum row_write 
     return !must_fail(st->world, st->db, st->txn);
 }
 
-/* --- the end of a transaction ----------------------------------------------------------------- */
+/* --- The end of a transaction ----------------------------------------------------------------- */
 
 bool serializable_prepare(struct world *world, struct sql *db, struct transaction *txn)
 {
@@ -265,7 +266,7 @@ void serializable_finish(struct world *world, struct sql *db, uint32_t own)
         if ((conflicts & CONFLICT_OUT) != 0 && order > peer->in_order)
             peer->in_order = order;
     }
-    /* The accesses are gone if the disk is. */
+    /* The accesses no longer exist if the disk was lost. */
     for (uint32_t i = txn->accesses, next; i != 0 && i <= db->tables.accesses.used; i = next) {
         struct access *access = access_at(world, db, i);
         const uint32_t space = access->space | ACCESS_COMMITTED;

@@ -1,11 +1,14 @@
-/* The kinds postgres, mysql and mariadb: signals, events and sockets go to who they are for. */
+/*
+ * Defines the component kinds postgres, mysql and mariadb, and dispatches their signals, events and
+ * socket events.
+ */
 #include "sim/machine/workers.h"
 #include "sim/net/process.h"
 #include "sim/sql/sql_internal.h"
 #include "sim/sql/console/console.h"
 #include "sim/engine/resource.h"
 
-/* The last thing that each event does: the kernel may kill it here. */
+/* Each event calls this last, because the OOM killer may kill the process here. */
 void sql_settle(struct world *world, uint32_t id)
 {
     static const uint64_t idle_bytes[SQL_DIALECTS] = {40000000, 380000000, 90000000};
@@ -23,7 +26,7 @@ void sql_settle(struct world *world, uint32_t id)
         memory_has_workers(world, id, SQL_EVENT_OUT_OF_MEMORY);
 }
 
-/* --- events ----------------------------------------------------------------------------------- */
+/* --- Events ----------------------------------------------------------------------------------- */
 
 static void happens_to_others(struct world *world, uint32_t id, unsigned what,
                               const struct payload *payload)
@@ -70,8 +73,8 @@ static void happens(struct world *world, uint32_t id, unsigned what, const struc
     }
 }
 
-/* TRUTH db.pg.stop.  Without a session there is no backend to kill, and a stopped postmaster starts
- * nothing again. */
+/* TRUTH db.pg.stop. Without a session there is no backend to kill, and a paused postmaster
+ * cannot restart anything. */
 static void is_out_of_memory(struct world *world, uint32_t id)
 {
     if (sql_of(world, id)->connections != 0 && component_at(world, id)->paused == 0)
@@ -118,7 +121,7 @@ static void sql_settled(struct world *world, uint32_t id)
     sql_settle(world, id);
 }
 
-/* SIGCONT: what came due meanwhile, in its order. */
+/* On SIGCONT, handles the events that came due during the pause, in order. */
 static void thaws(struct world *world, uint32_t id)
 {
     process_resume(world, id);
@@ -152,7 +155,7 @@ static void sql_signal(struct world *world, uint32_t id, enum signal signal)
     sql_settle(world, id);
 }
 
-/* --- the kinds -------------------------------------------------------------------------------- */
+/* --- The component kinds ---------------------------------------------------------------------- */
 
 static void sql_init(struct world *world, uint32_t id)
 {
@@ -166,7 +169,7 @@ static void sql_init(struct world *world, uint32_t id)
 
 static void sql_removed(struct world *world, uint32_t id)
 {
-    if (sql_of(world, id)->member == 0) /* its parameters were refused */
+    if (sql_of(world, id)->member == 0) /* Its parameters were rejected. */
         return;
     replication_removed(world, id);
     life_lose_files(world, id, LOST_COMMAND);

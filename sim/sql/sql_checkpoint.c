@@ -1,14 +1,17 @@
 /*
- * Checkpoints: the tables' file catches up with the log, and older segments may go.
+ * Implements checkpoints, which bring the data file up to date with the log so that older segments
+ * can be removed.
  *
- * PostgreSQL begins one by the clock or by the WAL, and spreads its writes over nine tenths of the
- * way to the next (checkpointer.c, checkpoint_completion_target): so max_wal_size holds 1.9 of
- * them. InnoDB makes one at once when three quarters of its redo log are used.
+ * PostgreSQL starts a checkpoint by time or by WAL volume, and spreads its writes over nine tenths
+ * of the interval to the next (checkpointer.c, checkpoint_completion_target), so max_wal_size holds
+ * 1.9 checkpoint intervals. InnoDB checkpoints at once when three quarters of its redo log are
+ * used.
  */
 #include "sim/sql/sql_internal.h"
 
 #define PAGE_BYTES 8192u
-#define NAP_NS     (100 * MS_NS) /* after each page, while it is ahead of its plan */
+/* Sleep after each page while the checkpoint is ahead of schedule. */
+#define NAP_NS (100 * MS_NS)
 
 enum { CHECKPOINT_NONE, CHECKPOINT_SPREADS, CHECKPOINT_FLUSHES, CHECKPOINT_SYNCS };
 
@@ -24,7 +27,7 @@ static void timer_set(struct world *world, uint32_t id, uint64_t after_ns)
     log->checkpointer = after_ns == 0 ? 0 : sql_after(world, id, after_ns, SQL_EVENT_CHECKPOINT);
 }
 
-/* The log is on the disk before the pages that it describes. */
+/* The log must be on disk before the pages that it describes. */
 static void flushes(struct world *world, uint32_t id)
 {
     timer_set(world, id, 0);

@@ -1,9 +1,10 @@
 /*
- * The end of a transaction: a commit waits for its own disk, then for a standby, then it is shown.
+ * Ends transactions. A commit waits for the local disk, then for a standby, and then becomes
+ * visible.
  *
- * Until it is shown it keeps its locks, so a hot row shares no fsync.  InnoDB without a binary log
- * shows it before its fsync (db.hot-row), MariaDB before it waits for a replica
- * (db.mysql.semi-sync).
+ * It keeps its locks until it is visible, so updates of a hot row cannot share an fsync. InnoDB
+ * without a binary log makes a commit visible before its fsync (db.hot-row), and MariaDB does so
+ * before it waits for a replica (db.mysql.semi-sync).
  */
 #include <string.h>
 
@@ -96,7 +97,8 @@ static void changes_log(struct world *world, uint32_t id, struct sql_session *s)
         log_append(world, id, record, true);
         if (db->replication.standby != 0)
             errant_add(world, db);
-        else if (db->log.errant.count != 0) /* They are part of the new primary's history. */
+        /* After a promotion, errant commits are part of the primary's history. */
+        else if (db->log.errant.count != 0)
             errant_cut(world, db, 0);
         if (record->write != 0)
             trace(world, id, TRACE_WRITE_APPLIED, record->write, db->log.records.count);
@@ -117,7 +119,7 @@ void commit_begin(struct world *world, uint32_t id, uint32_t session)
     s->transaction_level = (uint8_t)level;
     locks_mark_committed(world, id, session);
     changes_log(world, id, s);
-    if (s->first > s->place) { /* it has only read */
+    if (s->first > s->place) { /* The transaction was read-only. */
         finishes(world, id, session);
         return;
     }
@@ -167,7 +169,7 @@ void commit_leave(struct world *world, uint32_t id, uint32_t session)
 }
 
 /* The transaction is already committed locally, so a cancel can only end the wait for a replica,
- * and the client still gets its OK. MySQL ignores KILL QUERY here. */
+ * and the commit is still acknowledged. MySQL ignores KILL QUERY here. */
 bool commit_cancel(struct world *world, uint32_t id, uint32_t session)
 {
     const struct sql *db = sql_of(world, id);

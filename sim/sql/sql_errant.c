@@ -1,17 +1,17 @@
 /*
- * Errant transactions: commits that a writable MySQL replica made itself. Replication continues
- * around them. In a ring they come back from the source, and the replica skips them, as MySQL skips
- * the events that have its own server_id.
+ * Tracks errant transactions: commits that a writable MySQL replica made itself. Replication
+ * continues around them. In circular replication they come back from the source, and the replica
+ * skips them, as MySQL skips the events that have its own server_id.
  */
 #include "sim/sql/sql_internal.h"
 
 struct errant {
     uint64_t bytes;        /* The size of this errant record and all earlier ones. */
-    uint32_t place;        /* Its place in the replica's log. */
+    uint32_t place;        /* Its position in the replica's log. */
     uint32_t source_place; /* The number of replicated records before it. */
 };
 
-/* A record of the source's log that takes no place in the replica's. */
+/* A record of the source's log that has no position in the replica's. */
 struct skipped {
     struct sql_record record;
     uint64_t bytes; /* The size of this skipped record and all earlier ones. */
@@ -73,7 +73,7 @@ void errant_cut(struct world *world, struct sql *db, uint32_t count)
         vector_clear(&world->region, list);
 }
 
-/* Counts the errant records up to a place of the replica's or of the source's log. */
+/* Counts the errant records up to a position of the replica's or of the source's log. */
 static uint32_t count_up_to(const struct world *world, const struct sql *db, uint32_t place,
                             bool of_source)
 {

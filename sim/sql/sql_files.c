@@ -1,9 +1,9 @@
 /*
- * The files of a log: segments of the WAL or the redo log, and binary logs.
+ * Manages the files of a log: the segments of the WAL or the redo log, and the binary logs.
  *
- * A WAL segment has its 16 MB, and the redo log its whole size, before anything is written there,
- * so a full disk stops neither at once.  A file here only grows: that room is a file of its own,
- * which gives up what the log takes.
+ * A WAL segment is preallocated at 16 MB, and the redo log at its whole size, so a full disk stops
+ * neither at once. Simulated files only grow, so the preallocated space is a separate spare file,
+ * which shrinks as the log is written.
  */
 #include <string.h>
 
@@ -12,8 +12,7 @@
 
 #define BINLOG_BYTES (1ull << 30) /* max_binlog_size */
 #define REDO_FILES   32u
-#define FILES_MOST                                                                                 \
-    8u /* of a WAL or redo log: older segments become one, for a world has few files */
+#define FILES_MOST   8u /* Older WAL or redo segments are merged, because a world has few files. */
 
 static struct sql_segment *last_of(const struct world *world, const struct sql_files *files)
 {
@@ -121,7 +120,7 @@ static enum file_error segment_add(struct world *world, uint32_t id, struct sql_
     return FILE_OK;
 }
 
-/* Of a transaction counts all or nothing. */
+/* Returns the last position at or before `lsn` that ends a transaction. */
 static uint32_t whole_up_to(const struct world *world, const struct sql *db, uint64_t lsn)
 {
     uint32_t place = sql_log_place(world, db, lsn);
@@ -154,7 +153,8 @@ enum file_error files_write(struct world *world, uint32_t id, struct sql_files *
     return error;
 }
 
-/* The segment in which the first byte stands that is not known to be synced; else the last. */
+/* Returns the segment that contains the first byte not known to be synced, or else the last
+ * segment. */
 static uint32_t first_unsynced(const struct world *world, const struct sql_files *files)
 {
     uint32_t i = files->segments.count - 1;

@@ -1,4 +1,4 @@
-/* What the files sql*.c call of each other. */
+/* Declarations shared by the sql*.c files. */
 #ifndef SIM_SQL_SQL_INTERNAL_H
 #define SIM_SQL_SQL_INTERNAL_H
 
@@ -7,16 +7,16 @@
 #include "sim/sql/admin_session.h"
 #include "sim/sql/sql.h"
 
-#define RECORD_BYTES 60u  /* in the log besides the value: 160 for a small row */
-#define ROW_BYTES    100u /* in an answer, of a row that nobody changed */
+#define RECORD_BYTES 60u  /* Log overhead of a record, so a small row takes 160 bytes. */
+#define ROW_BYTES    100u /* Response size of a row that was never changed. */
 
-enum { SESSION_ENDS_LATER = 1, SESSION_ENDS_NOW }; /* `ends` of a session */
+enum { SESSION_ENDS_LATER = 1, SESSION_ENDS_NOW }; /* Values of a session's `ends`. */
 
 static inline bool is_postgres(const struct sql *db)
 {
     return db->dialect == SQL_POSTGRES;
 }
-/* For an event that a crash makes void. */
+/* Schedules an event that is ignored after a crash. */
 static inline event_id sql_after(struct world *world, uint32_t id, uint64_t delay_ns,
                                  enum sql_event what)
 {
@@ -27,14 +27,13 @@ static inline struct row_links session_links(const struct world *world, const st
 {
     return ROW_LINKS(struct sql_session, links, sql_session(world, db, 1));
 }
-/* From now to the next multiple of a period that began at `since_ns`. */
+/* Returns the time until the next multiple of a period that began at `since_ns`. */
 static inline uint64_t until_next(const struct world *world, uint64_t since_ns, uint64_t period_ns)
 {
     return period_ns - (world->now_ns - since_ns) % period_ns;
 }
 
-/* --- sql_parameters.c, sql_metrics.c
- * ---------------------------------------------------------------- */
+/* --- sql_parameters.c, sql_metrics.c ---------------------------------------------------------- */
 
 #define POSTGRES_PARAMETERS 27
 #define MYSQL_PARAMETERS    27
@@ -53,18 +52,20 @@ void throughput_count(const struct world *world, struct sql *db);
 
 void books_open(struct world *world, uint32_t id);
 void books_close(struct world *world, uint32_t id);
-/* The record is new at the end of the log; own: it was committed here. */
+/* Registers a record that was just appended to the log. `own` means that it was committed here. */
 void books_add(struct world *world, struct sql *db, uint32_t place, bool own);
 void books_lose(struct world *world, struct sql *db, uint32_t place, enum ledger_cause cause);
 void books_regain(struct world *world, struct sql *db, uint32_t place);
-uint32_t books_place(const struct world *world, const struct sql *db, uint32_t write); /* 0: none */
+/* Returns the write's log position, or 0. */
+uint32_t books_place(const struct world *world, const struct sql *db, uint32_t write);
 uint64_t books_acked_behind(const struct world *world, const struct sql *db, uint32_t place);
 
 /* --- sql_tables.c ----------------------------------------------------------------------------- */
 
 void tables_show(struct world *world, uint32_t id, uint32_t place);
-void tables_hide(struct world *world, uint32_t id, uint32_t place); /* the last one first */
-/* The place of the row's last change that readers see; 0: it was never changed. */
+/* Hide the newest record first. */
+void tables_hide(struct world *world, uint32_t id, uint32_t place);
+/* Returns the position of the row's last visible change, or 0 if it was never changed. */
 uint32_t tables_version(const struct world *world, const struct sql *db, uint32_t table,
                         uint64_t key);
 /* A hash map to 32 bits, whose key spaces are table numbers and query.h's SPACE_ bits. A missing
@@ -73,7 +74,7 @@ uint32_t tables_get(const struct world *world, const struct sql *db, uint32_t sp
 uint32_t tables_put(struct world *world, struct sql *db, uint32_t space, uint64_t key,
                     uint32_t place);
 struct sql_table *tables_need(struct world *world, struct sql *db, uint32_t table);
-/* Lets the tables' file grow, if it has no room for so many bytes more. */
+/* Extends the data file if it has no room for `bytes` more bytes. */
 enum file_error tables_grow(struct world *world, uint32_t id, uint64_t bytes);
 void tables_clear(struct world *world, struct sql *db);
 
@@ -84,16 +85,16 @@ enum file_error files_write(struct world *world, uint32_t id, struct sql_files *
                             uint32_t place);
 void files_sync(struct world *world, uint32_t id, struct sql_files *files);
 void files_synced(struct world *world, uint32_t id, struct sql_files *files);
-/* The last place that a power cut leaves. */
+/* Returns the last position that would survive a power cut. */
 uint32_t files_durable(const struct world *world, const struct sql *db,
                        const struct sql_files *files);
 void files_cut(struct world *world, uint32_t id, struct sql_files *files, uint32_t place);
 void files_forget_before(struct world *world, const struct sql *db, struct sql_files *files,
                          uint64_t lsn);
-/* What they have is on the disk, and the next byte goes to a new file, behind the end of the log.
- */
+/* Marks the existing files as durable, and makes the next write go to a new file at the end of
+ * the log. */
 void files_begin_anew(struct world *world, uint32_t id, struct sql_files *files);
-/* Takes the room that the log has before it is written to, and `more`. */
+/* Preallocates the log's space, and checks that `more` further bytes are available. */
 enum file_error files_reserve(struct world *world, uint32_t id, uint64_t more);
 uint64_t files_bytes(const struct world *world, const struct sql_files *files);
 static inline struct sql_segment *segment_at(const struct world *world,
@@ -105,14 +106,15 @@ static inline struct sql_segment *segment_at(const struct world *world,
 /* --- sql_log.c -------------------------------------------------------------------------------- */
 
 void log_append(struct world *world, uint32_t id, const struct sql_record *record, bool own);
-/* Does all that can be done now, and tells who waits for it. */
+/* Advances the log as far as possible now, and notifies the commits and standbys that are
+ * waiting for it. */
 void log_turn(struct world *world, uint32_t id);
 void log_synced(struct world *world, uint32_t id, const struct payload *payload);
 void log_writer(struct world *world, uint32_t id);
-/* How many records a kill, or a power cut, would leave. */
+/* Returns how many records would survive a kill or, with `power`, a power cut. */
 uint32_t log_kept(const struct world *world, const struct sql *db, bool power);
-void log_changed(struct world *world, uint32_t id); /* parameters were set */
-/* A new binary log begins behind all that the log has. */
+void log_changed(struct world *world, uint32_t id); /* Parameters were set. */
+/* Starts a new binary log after the last record. */
 void log_begin_binlog(struct world *world, uint32_t id);
 void log_crash(struct world *world, uint32_t id, enum ledger_cause cause);
 
@@ -132,7 +134,7 @@ void checkpoint_changed(struct world *world, uint32_t id);
 
 void commit_begin(struct world *world, uint32_t id, uint32_t session);
 void commits_turn(struct world *world, uint32_t id);
-/* It waits no more, and gets no OK: what it has committed stays. */
+/* Ends a commit's wait without a response. The transaction stays committed. */
 void commit_leave(struct world *world, uint32_t id, uint32_t session);
 bool commit_cancel(struct world *world, uint32_t id, uint32_t session);
 void transaction_undo(struct world *world, uint32_t id, uint32_t session);
@@ -142,8 +144,10 @@ void transaction_undo(struct world *world, uint32_t id, uint32_t session);
 void statement_locked(struct world *world, uint32_t id, uint32_t session, enum lock_end end);
 void statement_worked(struct world *world, uint32_t id, uint32_t session);
 void statement_slept(struct world *world, uint32_t id, uint32_t session);
-void statement_stop(struct world *world, uint32_t id, uint32_t session); /* whatever it does */
-/* Its answer: OK, or an error.  `flags` besides those that the session's state gives. */
+/* Stops the statement in any state. */
+void statement_stop(struct world *world, uint32_t id, uint32_t session);
+/* Sends the statement's response, which is success or an error. `flags` are added to those that
+ * follow from the session's state. */
 void statement_answer(struct world *world, uint32_t id, uint32_t session, enum sql_error error,
                       unsigned flags);
 
@@ -154,15 +158,15 @@ void sessions_event(struct world *world, uint32_t id, unsigned what, const struc
 void session_set(struct world *world, struct sql *db, struct sql_session *s, enum sql_state state);
 void session_deadline(struct world *world, uint32_t id, uint32_t session, uint64_t after_ns);
 void session_work(struct world *world, uint32_t id, uint32_t session, uint64_t cost_ns);
-/* Sends the answer; it is idle then, or gone. */
+/* Sends the response, after which the session is idle or closed. */
 void session_answer(struct world *world, uint32_t id, uint32_t session,
                     const struct message *answer);
 void sessions_changed(struct world *world, uint32_t id);
-void sessions_end(struct world *world, uint32_t id);    /* all, in good order */
-void sessions_forget(struct world *world, uint32_t id); /* their process is gone */
+void sessions_end(struct world *world, uint32_t id); /* Ends all sessions cleanly. */
+/* Discards all sessions, because the process has exited. */
+void sessions_forget(struct world *world, uint32_t id);
 
-/* --- sql_lifecycle.c
- * ------------------------------------------------------------------------------- */
+/* --- sql_lifecycle.c -------------------------------------------------------------------------- */
 
 void life_start(struct world *world, uint32_t id);
 void life_stop(struct world *world, uint32_t id);
@@ -170,9 +174,9 @@ void life_gone(struct world *world, uint32_t id, enum ledger_cause cause);
 void life_event(struct world *world, uint32_t id, unsigned what, const struct payload *payload);
 void life_checkpointed(struct world *world, uint32_t id);
 void life_session_left(struct world *world, uint32_t id);
-/* It ends itself when this event is over; the line goes to its log. */
+/* Logs the line, and aborts the process after the current event. */
 void life_fail(struct world *world, uint32_t id, const char *line);
-void life_make_files(struct world *world, uint32_t id); /* unless it has them */
+void life_make_files(struct world *world, uint32_t id); /* Creates the files unless they exist. */
 void life_lose_files(struct world *world, uint32_t id, enum ledger_cause cause);
 
 #endif

@@ -1,16 +1,18 @@
 /*
- * What a database tells the ledger: where in its log each write stands, or why it is gone.
+ * Reports a database's writes to the ledger: the log position of each write, or why it was lost.
  *
- * A book outlives its database.  How many acked writes stand behind a place is asked at any time,
- * so the records carry the sums of a Fenwick tree, which grows and is cut with the log.
+ * This information (struct book) outlives its database. The number of acknowledged writes after a
+ * position can be requested at any time, so the records carry the sums of a Fenwick tree, which
+ * grows and is truncated with the log.
  */
 #include "sim/sql/backup.h"
 #include "sim/sql/query.h"
 
-/* An entry is 0, or these bits and a place; of what is gone, the number of its loss. */
+/* An entry is 0, or these bits plus a log position. For a lost write, the number is an index
+ * into `losses`. */
 #define ENTRY_GONE   (1u << 31)
 #define ENTRY_OWN    (1u << 30)
-#define ENTRY_RELAY  (1u << 29) /* Only the relay log has the write, so it has no place yet. */
+#define ENTRY_RELAY  (1u << 29) /* Only the relay log has the write, so it has no position yet. */
 #define ENTRY_NUMBER (ENTRY_RELAY - 1)
 
 struct loss {
@@ -18,9 +20,9 @@ struct loss {
 };
 
 struct book {
-    struct vector entries; /* u32, by write */
+    struct vector entries; /* uint32_t, indexed by write. */
     struct vector losses;
-    uint32_t component; /* 0: it was removed, or this member is no database */
+    uint32_t component; /* 0 if it was removed, or if this member is not a database. */
     uint32_t unused;
 };
 
@@ -68,7 +70,7 @@ static void entry_put(struct world *world, uint32_t member, uint32_t write, uint
         request_write_recount(world, write);
 }
 
-/* --- acked writes by place -------------------------------------------------------------------- */
+/* --- Acknowledged writes by position ---------------------------------------------------------- */
 
 static uint32_t lowest_bit(uint32_t number)
 {
@@ -98,7 +100,7 @@ uint64_t books_acked_behind(const struct world *world, const struct sql *db, uin
     return acked_up_to(world, db, db->log.records.count) - acked_up_to(world, db, place);
 }
 
-/* --- changes ---------------------------------------------------------------------------------- */
+/* --- Changes ---------------------------------------------------------------------------------- */
 
 void books_open(struct world *world, uint32_t id)
 {
@@ -186,7 +188,7 @@ void sql_books_relay(struct world *world, uint32_t id, uint32_t write, enum ledg
         entry_lose(world, db->member, write, cause);
 }
 
-/* --- the keeper ------------------------------------------------------------------------------- */
+/* --- The ledger_keeper interface -------------------------------------------------------------- */
 
 static uint32_t place(const struct world *world, uint32_t member, uint64_t write)
 {
@@ -221,7 +223,8 @@ static uint64_t gone_ns(const struct world *world, uint32_t member, uint64_t wri
     return (entry & ENTRY_GONE) != 0 ? loss_of(world, member, entry)->time_ns : 0;
 }
 
-/* For the ledger a write's place is its number; an answer has its member above that. */
+/* Returns the member that committed a write. To the ledger, a write's position is its number,
+ * and a response carries the member in the upper 32 bits. */
 static uint32_t taker(const struct world *world, uint64_t at)
 {
     uint32_t member = (uint32_t)(at >> 32);

@@ -1,8 +1,8 @@
 /*
- * The life of a database's process: its start, the recovery after a crash, and the ways to end.
+ * Manages the lifecycle of a database process: startup, crash recovery and the shutdown modes.
  *
- * While it recovers PostgreSQL answers each connection with 57P03; MySQL's port is not open yet
- * (db.pg.recovery, db.innodb.recovery).
+ * During recovery, PostgreSQL rejects each connection with 57P03, whereas MySQL's port is not open
+ * yet (db.pg.recovery, db.innodb.recovery).
  */
 #include "sim/sql/sql_internal.h"
 
@@ -23,9 +23,10 @@ void sql_note(struct world *world, uint32_t id, const char *words)
     component_log(world, id, line);
 }
 
-/* --- the end ---------------------------------------------------------------------------------- */
+/* --- Shutdown --------------------------------------------------------------------------------- */
 
-/* Its processes are gone, and what only they had.  A power cut comes also when it is down. */
+/* Discards the state that only the processes had. A power cut also calls this while the database
+ * is down. */
 void life_gone(struct world *world, uint32_t id, enum ledger_cause cause)
 {
     struct sql *db = sql_of(world, id);
@@ -145,7 +146,7 @@ void sql_shut(struct world *world, uint32_t id)
     ledger_service(world, id, false, LOST_SHUTDOWN);
 }
 
-/* --- the start -------------------------------------------------------------------------------- */
+/* --- Startup ---------------------------------------------------------------------------------- */
 
 void sql_open(struct world *world, uint32_t id)
 {
@@ -186,7 +187,8 @@ void life_make_files(struct world *world, uint32_t id)
     db->data_file = db->spare_file == 0 ? 0 : file_create(world, id, names[db->dialect][0]);
 }
 
-/* False: it ends.  PostgreSQL that ended for want of a new segment needs one now. */
+/* Returns false if the process must exit. If PostgreSQL exited because it could not create a
+ * segment, it needs room for one now. */
 static bool files_open(struct world *world, uint32_t id)
 {
     const struct sql *db = sql_of(world, id);
@@ -212,12 +214,13 @@ static const struct sql_segment *segment_with(const struct world *world, const s
 {
     const struct sql_files *wal = &db->log.wal;
     for (uint32_t i = wal->segments.count; i-- > 0;)
-        if (segment_at(world, wal, i)->begin <= lsn) /* The binary log may reach further. */
+        if (segment_at(world, wal, i)->begin <= lsn) /* The binary log may extend further. */
             return lsn < segment_at(world, wal, i)->end ? segment_at(world, wal, i) : NULL;
     return NULL;
 }
 
-/* A segment at a time: it is read, unless the page cache has it, and replayed on one core. */
+/* Replays one segment. It is read from disk unless it is in the page cache, and then replayed on
+ * one core. */
 static void replays(struct world *world, uint32_t id, bool is_read)
 {
     struct sql *db = sql_of(world, id);
@@ -273,7 +276,7 @@ void life_checkpointed(struct world *world, uint32_t id)
         sql_after(world, id, 10 * MS_NS, SQL_EVENT_DRAINED);
         return;
     }
-    log_begin_binlog(world, id); /* closing a binary log syncs it */
+    log_begin_binlog(world, id); /* Closing a binary log syncs it. */
     say(world, id, "database system is shut down", "Shutdown complete");
     exits(world, id, 0, LOST_SHUTDOWN);
 }
@@ -285,7 +288,7 @@ static void boots(struct world *world, uint32_t id)
     db->started_ns = world->now_ns;
     if (is_postgres(db))
         tcp_listen(world, id, BACKLOG);
-    if (db->era++ == 0) /* what is added is up at once */
+    if (db->era++ == 0) /* A newly added database is up at once. */
         booted(world, id);
     else
         sql_after(world, id, db->set.startup_ns, SQL_EVENT_BOOTED);
@@ -300,7 +303,7 @@ void life_start(struct world *world, uint32_t id)
     boots(world, id);
 }
 
-/* The postmaster lives on, and begins again as after any crash (db.pg.stop). */
+/* The postmaster survives, and reinitializes as after any crash (db.pg.stop). */
 void sql_kill_backend(struct world *world, uint32_t id)
 {
     if (!is_postgres(sql_of(world, id))) {

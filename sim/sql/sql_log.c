@@ -1,9 +1,10 @@
 /*
- * The log of commits: when it is written and synced, and what a crash leaves of it.
+ * Manages the commit log: when it is written and synced, and how much of it survives a crash.
  *
- * One fsync runs at a time, and who comes meanwhile shares the next: group commit.  With a binary
- * log a group is first prepared in the redo log and then written to the binary log, which decides:
- * after a crash what was only prepared is rolled back (db.commit-fsyncs, db.innodb.binlog-power).
+ * One fsync runs at a time, and commits that arrive in the meantime share the next one. This is
+ * group commit. With a binary log, a group is first prepared in the redo log and then written to
+ * the binary log, which is the commit point: after a crash, transactions that were only prepared
+ * are rolled back (db.commit-fsyncs, db.innodb.binlog-power).
  */
 #include <string.h>
 
@@ -17,7 +18,8 @@ enum { MARK_WRITTEN, MARK_SYNCING, MARK_SYNCED };
 uint32_t sql_log_place(const struct world *world, const struct sql *db, uint64_t lsn)
 {
     uint32_t low = db->log.records.count, high = low;
-    for (uint32_t step = 1; sql_lsn(world, db, low) > lsn; step *= 2) { /* most are near the end */
+    /* Most searches end near the tail. */
+    for (uint32_t step = 1; sql_lsn(world, db, low) > lsn; step *= 2) {
         high = low - 1;
         low = low > step ? low - step : 0;
     }
@@ -34,11 +36,11 @@ uint32_t sql_log_place(const struct world *world, const struct sql *db, uint64_t
 void log_append(struct world *world, uint32_t id, const struct sql_record *record, bool own)
 {
     struct sql *db = sql_of(world, id);
-    struct sql_record copy = *record; /* it may stand in this very log */
+    struct sql_record copy = *record; /* `record` may point into this log. */
     struct sql_record *to = vector_push(&world->region, &db->log.records, sizeof *to);
     if (to == NULL)
         return;
-    copy.bytes += copy.bytes == 0; /* an LSN tells records apart */
+    copy.bytes += copy.bytes == 0; /* Every record needs a distinct LSN. */
     db->log.end += copy.bytes;
     copy.end = db->log.end;
     copy.flags &= RECORD_COMMITS;
@@ -49,7 +51,7 @@ void log_append(struct world *world, uint32_t id, const struct sql_record *recor
     books_add(world, db, db->log.records.count, own);
 }
 
-/* --- writing and syncing ---------------------------------------------------------------------- */
+/* --- Writing and syncing ---------------------------------------------------------------------- */
 
 static void wal_failed(struct world *world, uint32_t id, enum file_error error)
 {
@@ -83,7 +85,8 @@ static void wal_sync(struct world *world, uint32_t id)
     files_sync(world, id, &log->wal);
 }
 
-/* No error reaches anybody: commits stand still, and it looks for room once a minute. */
+/* With a full disk, clients get no error. Commits stall, and the server checks for space once a
+ * minute. */
 static void binlog_failed(struct world *world, uint32_t id, enum file_error error)
 {
     struct sql *db = sql_of(world, id);
@@ -106,7 +109,7 @@ static void binlog_failed(struct world *world, uint32_t id, enum file_error erro
     sql_after(world, id, ROOM_EVERY_NS, SQL_EVENT_ROOM);
 }
 
-/* False: the group has to wait. */
+/* Advances the current commit group. Returns false if it has to wait. */
 static bool group_goes_on(struct world *world, uint32_t id)
 {
     struct sql *db = sql_of(world, id);
@@ -143,7 +146,7 @@ static void binlog_turn(struct world *world, uint32_t id)
     }
 }
 
-/* The WAL writer, and InnoDB's flush once a second: each comes only when there is work. */
+/* Schedules the WAL writer, or InnoDB's flush once a second. Each runs only when there is work. */
 static void writer_arm(struct world *world, uint32_t id)
 {
     struct sql *db = sql_of(world, id);
@@ -153,7 +156,8 @@ static void writer_arm(struct world *world, uint32_t id)
             sql_after(world, id, until_next(world, db->started_ns, every_ns), SQL_EVENT_WRITER);
 }
 
-/* That a prepared commit counts stands only in the redo log, while the binary log is not synced. */
+/* While the binary log is not synced, only the redo log records that a prepared transaction has
+ * committed. Returns whether such commit marks still need a sync. */
 static bool marks_wait(const struct sql *db)
 {
     return db->set.log_bin != 0 && db->set.sync_binlog != 1 &&
@@ -185,7 +189,7 @@ void sql_log_commit(struct world *world, uint32_t id, bool waits)
     struct sql *db = sql_of(world, id);
     struct sql_log *log = &db->log;
     bool writes = db->set.flush_at_commit == 2 || db->set.writer_threads != 0;
-    if (is_postgres(db)) /* a full page wakes the WAL writer (db.pg.async-rate) */
+    if (is_postgres(db)) /* A full page wakes the WAL writer (db.pg.async-rate). */
         writes = log->end / WAL_PAGE_BYTES > log->wal.written_lsn / WAL_PAGE_BYTES;
     if (waits && db->set.log_bin == 0)
         log->wal.wanted = log->whole;
@@ -194,7 +198,7 @@ void sql_log_commit(struct world *world, uint32_t id, bool waits)
     log_turn(world, id);
 }
 
-/* Commits that wait may have to wait for more now. */
+/* After a change of settings, waiting commits may need more of the log synced. */
 void log_changed(struct world *world, uint32_t id)
 {
     struct sql *db = sql_of(world, id);
@@ -203,7 +207,7 @@ void log_changed(struct world *world, uint32_t id)
     log_turn(world, id);
 }
 
-/* What does not fit into the redo log waits for a checkpoint, whatever the settings. */
+/* Commits that do not fit into the redo log wait for a checkpoint, whatever the settings. */
 uint32_t sql_log_safe(const struct world *world, uint32_t id)
 {
     const struct sql *db = sql_of(world, id);
@@ -244,7 +248,7 @@ void log_writer(struct world *world, uint32_t id)
     sql_log_flush(world, id);
 }
 
-/* --- what is left ----------------------------------------------------------------------------- */
+/* --- What survives a crash -------------------------------------------------------------------- */
 
 static uint32_t binlog_kept(const struct world *world, const struct sql *db, bool power)
 {
@@ -338,7 +342,7 @@ void log_crash(struct world *world, uint32_t id, enum ledger_cause cause)
     log->wal.syncing = log->bin.syncing = log->stalled = log->checkpoint_stage = 0;
 }
 
-/* --- for copies ------------------------------------------------------------------------------- */
+/* --- For replication -------------------------------------------------------------------------- */
 
 uint32_t sql_log_shippable(const struct world *world, uint32_t id)
 {

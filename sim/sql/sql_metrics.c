@@ -1,4 +1,4 @@
-/* The metrics of a database. */
+/* Defines the metrics of a database. */
 #include "sim/sql/sql_internal.h"
 
 #define TENTH_NS (SECOND_NS / 10)
@@ -25,7 +25,7 @@ static bool read_throughput(struct world *world, uint32_t id, struct value *valu
     return metric_result(value, (sum + TENTH_NS / 2) / TENTH_NS);
 }
 
-/* --- what a fault would take ------------------------------------------------------------------ */
+/* --- Commits at risk -------------------------------------------------------------------------- */
 
 static bool is_same(const struct world *world, const struct sql *a, const struct sql *b,
                     uint32_t place)
@@ -34,7 +34,8 @@ static bool is_same(const struct world *world, const struct sql *a, const struct
     return one->origin == two->origin && one->time_ns == two->time_ns && one->end == two->end;
 }
 
-/* Logs that have parted never meet again. */
+/* Returns the length of the common prefix of two logs. Logs that have diverged never match
+ * again. */
 static uint32_t common_part(const struct world *world, const struct sql *a, const struct sql *b)
 {
     uint32_t low = 0, high = a->log.whole < b->log.whole ? a->log.whole : b->log.whole;
@@ -50,7 +51,7 @@ static uint32_t common_part(const struct world *world, const struct sql *a, cons
     return low;
 }
 
-/* Acked commits behind `kept` that no copy has which runs on. */
+/* Counts the acknowledged commits after position `kept` that no surviving replica has. */
 static bool at_risk(struct world *world, uint32_t id, uint32_t kept, bool whole_machine,
                     struct value *value)
 {
@@ -85,7 +86,7 @@ static bool read_risk_disk(struct world *world, uint32_t id, struct value *value
     return at_risk(world, id, 0, true, value);
 }
 
-/* --- the others ------------------------------------------------------------------------------- */
+/* --- Other metrics ---------------------------------------------------------------------------- */
 
 static bool read_role(struct world *world, uint32_t id, struct value *value)
 {

@@ -1,4 +1,7 @@
-/* The parameters of postgres, mysql and mariadb, and the one form that all three are read into. */
+/*
+ * Defines the parameters of postgres, mysql and mariadb, and reads them into the common struct
+ * sql_settings.
+ */
 #include <string.h>
 
 #include "sim/net/sql_query.h"
@@ -19,7 +22,8 @@ enum {
     ARCHIVE_TO,
     COMMON
 };
-/* These groups end the dialects' own rows, because the numbers of older rows enter the digest. */
+/* These groups come after each dialect's own rows, because the indexes of older rows are part of
+ * the digest. */
 enum { QUERY_ISOLATION, QUERY_ROW_COST, QUERY_PARAMETERS };
 enum { KEY_INCREMENT, KEY_OFFSET, KEY_PARAMETERS };
 enum {
@@ -381,10 +385,12 @@ void sql_settings_read(struct world *world, uint32_t id)
     else
         innodb_read(&db->set, values, db->dialect == SQL_MARIADB);
     if (!is_postgres(db) && db->phase == SQL_DOWN && component_at(world, id)->up)
-        db->set.log_bin = values[MY_LOG_BIN]; /* at a start: the files are of the last one */
+        /* Read only at startup, because the files are from the last run. */
+        db->set.log_bin = values[MY_LOG_BIN];
 }
 
-/* A name is looked at when it changes: what it names may be removed later. */
+/* Returns the value if it is nonempty and has changed, or NULL. Only changed names are checked,
+ * because their components may be removed later. */
 static const char *if_new(const struct world *world, uint32_t id, const uint64_t *values,
                           unsigned row)
 {

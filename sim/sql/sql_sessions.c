@@ -1,14 +1,17 @@
 /*
- * Sessions: who may connect, the login, time-outs of who does nothing, and how one ends.
+ * Manages database sessions: connection limits, login, idle timeouts and termination.
  *
- * A session reads its next question when it has answered the last, and only then hears that the
- * other side has gone: a statement that nobody waits for any more keeps its place and its locks.
+ * A session reads its next statement only after it has responded to the previous one, and only then
+ * notices that the client has disconnected. An abandoned statement therefore keeps its connection
+ * slot and its locks.
  */
 #include "sim/sql/query.h"
 
 static const struct login {
-    uint8_t challenges;  /* with TCP's, one round trip less than it takes (db.connection-cost) */
-    uint64_t cost_ns;    /* a fork and SCRAM, or a thread */
+    /* A login takes this many round trips plus two, including TCP's handshake
+     * (db.connection-cost). */
+    uint8_t challenges;
+    uint64_t cost_ns;    /* CPU time for a fork and SCRAM, or for starting a thread. */
     uint64_t timeout_ns; /* authentication_timeout, connect_timeout */
 } logins[SQL_DIALECTS] = {{2, 3 * MS_NS, 60 * SECOND_NS},
                           {2, 300 * US_NS, 10 * SECOND_NS},
@@ -19,7 +22,8 @@ static struct sql_session *session_of(const struct world *world, uint32_t id, ui
     return sql_session(world, sql_of(world, id), session);
 }
 
-/* in_transaction changes only while a session is at work. */
+/* Sets the state and updates the session counts. The counts stay correct because in_transaction
+ * changes only while a session is active. */
 void session_set(struct world *world, struct sql *db, struct sql_session *s, enum sql_state state)
 {
     if (s->applier == 0)
@@ -31,7 +35,8 @@ void session_set(struct world *world, struct sql *db, struct sql_session *s, enu
     s->state = (uint8_t)state;
 }
 
-/* A timer that comes too early is left, and set again then: most deadlines are never met. */
+/* Makes sure that a timer fires no later than the session's deadline. An earlier timer is kept
+ * and rearmed when it fires, because most deadlines are never reached. */
 static void timer_follow(struct world *world, uint32_t id, uint32_t session)
 {
     struct sql_session *s = session_of(world, id, session);
@@ -82,7 +87,7 @@ void sessions_changed(struct world *world, uint32_t id)
     }
 }
 
-/* --- the end ---------------------------------------------------------------------------------- */
+/* --- Closing a session ------------------------------------------------------------------------ */
 
 static void session_free(struct world *world, uint32_t id, uint32_t session)
 {
@@ -199,7 +204,7 @@ void session_answer(struct world *world, uint32_t id, uint32_t session,
         world_after(world, 0, id, SQL_EVENT_NEXT, &who);
 }
 
-/* --- the beginning ---------------------------------------------------------------------------- */
+/* --- Opening a session ------------------------------------------------------------------------ */
 
 static enum sql_error refusal(const struct sql *db, bool administrator)
 {
@@ -306,7 +311,7 @@ static void accepts(struct world *world, uint32_t id, uint32_t socket)
         admits(world, id, session);
 }
 
-/* --- what comes ------------------------------------------------------------------------------- */
+/* --- Incoming messages and events ------------------------------------------------------------- */
 
 static void cancels(struct world *world, uint32_t id, uint64_t pid)
 {
@@ -399,7 +404,7 @@ static void times_out(struct world *world, uint32_t id, uint32_t session)
         ends_now(world, id, session, SQL_FINE);
     else if (s->state > SESSION_IDLE && is_postgres(db))
         sql_session_cancel(world, id, session, SQL_STATEMENT_TIMEOUT);
-    else if (s->state > SESSION_IDLE) /* It got its lock before MariaDB's check. */
+    else if (s->state > SESSION_IDLE) /* The statement got its lock before MariaDB's check. */
         s->deadline_ns = 0;
     else if (!is_postgres(db))
         ends_now(world, id, session, db->dialect == SQL_MYSQL ? SQL_INACTIVE : SQL_FINE);

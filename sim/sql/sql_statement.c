@@ -1,13 +1,15 @@
 /*
- * A statement: it gets its table and its row, then a core, then waits its own time.
+ * Executes a statement: it locks its table and its row, runs on a CPU core, and then sleeps for its
+ * configured duration.
  *
- * An error undoes the whole transaction in PostgreSQL, which takes nothing but its end from then
- * on. InnoDB undoes only the statement, but for a deadlock (db.lock-wait).
+ * In PostgreSQL, an error rolls back the whole transaction, and later statements fail until the
+ * client ends the transaction. InnoDB rolls back only the statement, except after a deadlock
+ * (db.lock-wait).
  */
 #include "sim/sql/named_locks.h"
 #include "sim/sql/query.h"
 
-#define CONTROL_NS (20 * US_NS) /* CPU of what touches no table */
+#define CONTROL_NS (20 * US_NS) /* Maximum CPU time of a statement that uses no table. */
 
 static struct sql_session *session_of(const struct world *world, uint32_t id, uint32_t session)
 {
@@ -24,7 +26,7 @@ static bool is_on_table(unsigned type)
     return is_on_rows(type) || type == SQL_ALTER || type == SQL_LOCK || type == SQL_DROP;
 }
 
-/* --- answers ---------------------------------------------------------------------------------- */
+/* --- Responses and errors --------------------------------------------------------------------- */
 
 static void implicit_row_read(const struct world *world, const struct sql *db,
                               const struct message *select, struct message *answer)
@@ -99,7 +101,7 @@ static void fails(struct world *world, uint32_t id, uint32_t session, enum sql_e
     } else if (s->querying != 0) {
         query_undo(world, id, session);
     }
-    if (is_postgres(db)) /* MySQL's log has no errors of statements */
+    if (is_postgres(db)) /* MySQL does not log statement errors. */
         error_log(world, id, error, s->statement.sql.table);
     statement_answer(world, id, session, error, all ? SQL_UNDONE : 0);
 }
@@ -115,15 +117,15 @@ bool sql_session_cancel(struct world *world, uint32_t id, uint32_t session, enum
     return true;
 }
 
-/* --- what it does ----------------------------------------------------------------------------- */
+/* --- Execution -------------------------------------------------------------------------------- */
 
-/* False: the statement is over. */
+/* Grows the data file for a new row. Returns false if that failed and ended the statement. */
 static bool row_fits(struct world *world, uint32_t id, uint32_t session, uint64_t bytes)
 {
     const struct sql *db = sql_of(world, id);
     const enum file_error error = tables_grow(world, id, bytes);
     if (error == FILE_OK || (db->dialect == SQL_MYSQL && db->set.log_bin != 0))
-        return true; /* its binary log meets the same disk */
+        return true; /* MySQL's binary log will hit the same disk error. */
     if (db->dialect == SQL_MARIADB && error == FILE_FULL)
         life_fail(world, id, "[ERROR] [FATAL] InnoDB: Error (Out of disk space) in rollback.");
     else
@@ -221,7 +223,7 @@ void statement_worked(struct world *world, uint32_t id, uint32_t session)
     }
 }
 
-/* --- its way to a core ------------------------------------------------------------------------ */
+/* --- Locking and scheduling ------------------------------------------------------------------- */
 
 static void runs(struct world *world, uint32_t id, uint32_t session, uint64_t cost_ns)
 {

@@ -1,8 +1,9 @@
 /*
- * Tables as readers see them: how many rows each has, and the last change of each row.
+ * Tracks the visible state of tables: the number of rows in each table and the last change to each
+ * row.
  *
- * Unless a table is declared (row_index.h), every row that somebody asks for is there.  All
- * tables share one file, which grows with what is inserted.
+ * Unless a table is declared (row_index.h), every requested row exists. All tables share one data
+ * file, which grows with each insert.
  */
 #include "sim/sql/query.h"
 #include "sim/sql/table_events.h"
@@ -11,8 +12,8 @@
 
 struct version {
     uint64_t key;
-    uint32_t table; /* + 1; 0: the slot is free */
-    uint32_t place; /* 0: its change was lost */
+    uint32_t table; /* Table number + 1, or 0 if the slot is free. */
+    uint32_t place; /* Index of the row's last log record, or 0 if its change was lost. */
 };
 
 static struct version *slot_of(const struct world *world, const struct sql_tables *tables,
@@ -90,7 +91,7 @@ struct sql_table sql_table_of(const struct world *world, uint32_t id, uint32_t t
     return one;
 }
 
-/* The writes of a table go with it, and come back when the DROP itself is lost. */
+/* Marks a dropped table's writes as lost, or restores them if the DROP itself is lost. */
 static void rows_follow(struct world *world, struct sql *db, uint32_t drop, bool gone)
 {
     const uint16_t table = sql_record(world, db, drop)->table;
@@ -106,7 +107,7 @@ static void rows_follow(struct world *world, struct sql *db, uint32_t drop, bool
     }
 }
 
-/* A copy of a log has a CHANGE_NOTHING in place of each record that it lacks. */
+/* A replicated log has a CHANGE_NOTHING in place of each record that it lacks. */
 static bool has_value(const struct sql_record *record)
 {
     return record->row != 0 && record->change != CHANGE_NOTHING;
@@ -161,8 +162,9 @@ void tables_hide(struct world *world, uint32_t id, uint32_t place)
     }
 }
 
-/* PostgreSQL adds a page at a time, MySQL an extent.  MariaDB was measured to meet a full disk with
- * its table before its binary log does (db.disk-full): it takes no more than it needs. */
+/* PostgreSQL grows a file by one page at a time, and MySQL by one extent. In measurements,
+ * MariaDB hit a full disk on its table before its binary log (db.disk-full), so its file grows
+ * by exactly the bytes needed. */
 enum file_error tables_grow(struct world *world, uint32_t id, uint64_t bytes)
 {
     static const uint64_t steps[SQL_DIALECTS] = {8192, 1u << 20, 1};

@@ -1,4 +1,7 @@
-/* The kind `table`: its declaration, its metrics, and its committed rows for other components. */
+/*
+ * Implements the `table` component: its declaration, its metrics, and access to its committed rows
+ * for other components.
+ */
 #include "sim/sql/table.h"
 
 #include <string.h>

@@ -37,7 +37,7 @@ void named_lock_append_sql(struct text *text, enum sql_dialect dialect, const ch
  */
 
 struct table_row {
-    int64_t value;    /* Of the oldest row with the key; 0 if there is none. */
+    int64_t value;    /* The value of the oldest row with the key, or 0 if there is none. */
     uint32_t count;   /* Rows with the key. */
     uint32_t request; /* The request that wrote or deleted it last; 0 for an initial row. */
 };

@@ -1,4 +1,4 @@
-/* Dual writes: the rows of a table that have no event, and the events that have no row. */
+/* Detects inconsistent dual writes: table rows that have no event, and events that have no row. */
 #ifndef SIM_SQL_TABLE_EVENTS_H
 #define SIM_SQL_TABLE_EVENTS_H
 

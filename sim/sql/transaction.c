@@ -1,4 +1,4 @@
-/* A transaction on declared tables: its current query and its uncommitted changes. */
+/* Tracks a transaction on declared tables: its current query and its uncommitted changes. */
 #include <string.h>
 
 #include "sim/ledger/anomalies.h"
@@ -141,7 +141,7 @@ static void undo_to(struct world *world, uint32_t id, uint32_t session, uint32_t
         const struct undo *undo = vector_at(&world->region, &txn->undo, i);
         const ref data = sql_table_of(world, id, undo->table).data;
         struct table_data *table = arena_at(&world->region, data);
-        if (data == 0 || undo->node > table->nodes.count) /* The disk may be gone. */
+        if (data == 0 || undo->node > table->nodes.count) /* The disk may have been lost. */
             continue;
         pending_set(world, table, undo->node, session, &s->changes, restores ? undo->change : 0);
         row_node(world, table, undo->node)->unchanged = (uint8_t)undo->was_unchanged;
@@ -167,7 +167,7 @@ uint32_t query_changes(const struct world *world, uint32_t id, uint32_t session)
     return count + (txn != NULL && txn->pending_id != 0 && s->state != SESSION_IDLE);
 }
 
-/* --- the end ---------------------------------------------------------------------------------- */
+/* --- Ending a transaction --------------------------------------------------------------------- */
 
 bool transaction_prepare(struct world *world, uint32_t id, uint32_t session)
 {
@@ -206,7 +206,7 @@ void transaction_free(struct world *world, uint32_t id, uint32_t session)
     arena_give(&world->region, s->transaction, sizeof *txn);
 }
 
-/* --- who waits -------------------------------------------------------------------------------- */
+/* --- Lock waiters and deadlocks --------------------------------------------------------------- */
 
 struct origin query_origin(const struct world *world, uint32_t id, uint32_t session)
 {

@@ -1,4 +1,4 @@
-/* The conditions of rules.def, whose syntax is described there. */
+/* Evaluates the conditions in rules.def, which also describes their syntax. */
 #ifndef SIM_WARNINGS_CONDITION_H
 #define SIM_WARNINGS_CONDITION_H
 
@@ -8,7 +8,8 @@
 bool condition_is_met(const struct subject *subject, const char *condition, bool hopeful);
 /* Appends the value of an operand, such as `linger+30s`. */
 void operand_append(struct text *text, const struct subject *subject, const char *operand);
-/* Whether a parameter is turned off, as it is by default: `retry=no` needs nothing else. */
+/* Returns true if a parameter is turned off, which is its default. For example, `retry=no` needs
+ * no other setting. */
 bool setting_asks_nothing(const struct subject *subject, unsigned parameter);
 /* Whether the list contains the name.  An item that ends with `*` matches any ending. */
 bool pattern_matches(const char *list, const char *name);

@@ -1,4 +1,7 @@
-/* Hibernate locks an entity that is in its persistence context without refreshing it. */
+/*
+ * Detects stale locking reads: Hibernate locks an entity that is already in its persistence context
+ * without refreshing it.
+ */
 #include "sim/warnings/loaded_entity.h"
 
 #include "sim/ids.h"

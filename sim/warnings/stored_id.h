@@ -1,4 +1,4 @@
-/* Whether a chat server's route stores its messages where `history=` looks for them. */
+/* Checks whether a chat server's route stores its messages where `history=` looks for them. */
 #ifndef SIM_WARNINGS_STORED_ID_H
 #define SIM_WARNINGS_STORED_ID_H
 

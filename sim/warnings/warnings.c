@@ -1,4 +1,4 @@
-/* Applies rules.def and words the warnings. */
+/* Applies the rules in rules.def and formats the warnings. */
 #include <string.h>
 
 #include "sim/kafka/producing.h"

@@ -1,6 +1,6 @@
 /*
- * The consumers of Spring AMQP's SimpleMessageListenerContainer.  Each has one thread, and a buffer
- * of the messages that the broker delivered to it, which no other thread can take.
+ * Models the consumers of Spring AMQP's SimpleMessageListenerContainer. Each has one thread and a
+ * buffer of the messages that the broker delivered to it, which no other thread can take.
  */
 #include <assert.h>
 

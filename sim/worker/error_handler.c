@@ -1,8 +1,8 @@
 /*
- * What a worker does with a message whose handler has failed, as Spring's containers do it.
+ * Handles a message whose handler has failed, as Spring's listener containers do.
  *
- * RabbitMQ gets a nack, after the attempts of a retry interceptor if there is one.  Kafka has no
- * nack, so DefaultErrorHandler seeks back and fetches the record again.  That fetch waits for the
+ * RabbitMQ gets a nack, after the attempts of a retry interceptor if there is one. Kafka has no
+ * nack, so DefaultErrorHandler seeks back and fetches the record again. That fetch waits for the
  * one in progress, which can take fetch.max.wait.ms (TRUTH brokers.kafka.skip.1).
  */
 #include <assert.h>
@@ -97,7 +97,8 @@ void dead_letters_settle(struct world *world, uint32_t id)
             w->dead_lettered++;
             record_skip(world, id, ended.caller);
         } else {
-            failed_record_find(world, id, ended.caller)->attempts = 0; /* They all start again. */
+            /* The attempt count starts over. */
+            failed_record_find(world, id, ended.caller)->attempts = 0;
             error_retry(world, id, ended.caller);
         }
     }

@@ -1,4 +1,4 @@
-/* How far a Kafka consumer group has really got, which its committed offsets do not show. */
+/* Measures a Kafka consumer group's actual progress, which its committed offsets do not show. */
 #include "sim/kafka/broker.h"
 #include "sim/worker/worker.h"
 
@@ -20,7 +20,8 @@ uint64_t group_backlog(const struct world *world, uint32_t id, uint32_t broker)
     for (uint32_t member = 0; (member = member_next(world, group, member)) != 0;) {
         const struct reader *r = &worker_of(world, member)->reader;
         if (component_at(world, member)->paused || r->must_join != 0)
-            continue; /* Whoever takes over its partitions starts at the committed offsets. */
+            /* The member that takes over its partitions starts at the committed offsets. */
+            continue;
         backlog += worker_of(world, member)->waiting_count;
         for (uint32_t i = 0; i < r->parts.count; i++) {
             uint32_t place = r->fetcher.first + i,

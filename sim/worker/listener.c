@@ -41,7 +41,8 @@ void listeners_create(struct world *world, uint32_t id)
 
 /* --- buffered records ------------------------------------------------------------------------- */
 
-/* A partition's buffered records are contiguous.  A record that was removed has the place 0. */
+/* Removes a partition's first buffered record. A partition's buffered records are contiguous,
+ * and a removed record is marked with `place` 0. */
 static struct reader_record buffer_pop(const struct world *world, struct reader *r, uint32_t place)
 {
     struct reader_record *row =
@@ -158,7 +159,7 @@ static void seek_to(struct world *world, struct reader *r, const struct task *ta
     struct reader_part *partition = reader_part(world, r, place);
     struct fetcher_part *fetched = fetcher_part(world, &r->fetcher, place);
     if (partition->polled <= task->tag)
-        return; /* It has already gone back to an earlier record. */
+        return; /* The partition was already rewound to an earlier record. */
     for (; fetched->buffered != 0; fetched->buffered--)
         buffer_pop(world, r, place);
     partition->polled = fetched->next = task->tag;

@@ -1,10 +1,12 @@
 /*
- * Records of a worker that reads a log: fetched ahead, taken by polls, and committed.
+ * Prefetches, polls and commits the records of a Kafka consumer.
  *
- * A poll takes up to max.poll.records, and the next one comes when their work is done.  commit=auto
- * commits with a poll, each 5 s, what earlier polls took (kafka.commit.1); after: each record when
- * it is done; before: what a poll took, before the work begins; batch: what a poll took, when all
- * of it is done.
+ * A poll takes up to max.poll.records, and the next poll happens when they have been processed. The
+ * `commit` parameter decides when offsets are committed:
+ * - auto: on a poll every 5 s, for the records of earlier polls (kafka.commit.1).
+ * - after: after each record is processed.
+ * - before: after each poll, before processing begins.
+ * - batch: after all records of a poll are processed.
  */
 #include "sim/net/payload.h"
 #include "sim/worker/worker.h"
@@ -28,7 +30,8 @@ void poll_forget(struct world *world, uint32_t id)
     r->first = r->committing = r->holds = 0;
 }
 
-/* Has a member of its group ended since it got partitions last? */
+/* Records the takeover time if another member of the group has stopped since this worker's last
+ * assignment. */
 static void takeover_note(struct world *world, uint32_t id)
 {
     struct worker *w = worker_of(world, id);
@@ -121,7 +124,8 @@ void poll_fetch(struct world *world, uint32_t id)
                      FETCHER_FETCHES | (latest ? FETCHER_LATEST : 0));
 }
 
-/* The log has lost records that the worker had read, so it continues where the two diverge. */
+/* The broker has lost records that the worker had read, so the worker continues at the offset
+ * where the logs diverge. */
 static void part_truncated(struct world *world, uint32_t id, const struct kafka_part *got)
 {
     struct reader *r = reader_of(world, id);
@@ -172,7 +176,8 @@ void poll_fetched(struct world *world, uint32_t id, uint32_t from, const struct 
             continue;
         const uint32_t *records = (const uint32_t *)(const void *)(got + 1);
         struct reader_part *part = reader_part(world, r, got->place);
-        part_fetched(world, id, got, records); /* It keeps its source, so `asked` stays valid. */
+        /* The partition keeps its source broker, so `asked` stays valid. */
+        part_fetched(world, id, got, records);
         if (got->count == 0 || fetcher_part(world, &r->fetcher, got->place)->buffered == 0)
             continue;
         if (part->rewound == 0)
@@ -233,7 +238,7 @@ void poll_committed(struct world *world, uint32_t id, enum kafka_error error)
     if (error == KAFKA_OK) {
         r->holds = 0;
         tasks_begin(world, id);
-        poll_commit(world, id); /* what was done meanwhile */
+        poll_commit(world, id); /* Commit the progress that was made in the meantime. */
         return;
     }
     poll_uncommitted(world, id);
@@ -311,7 +316,7 @@ static void takes(struct world *world, uint32_t id)
     uint64_t max = parameter_get(world, id, WORKER_MAX_POLL_RECORDS);
     for (uint32_t i = 0; i < max && r->first < r->records.count; i++)
         poll_take(world, id, vector_at(&world->region, &r->records, r->first++));
-    if (r->first == r->records.count && r->records.count != 0) { /* its room is used again */
+    if (r->first == r->records.count && r->records.count != 0) { /* Reuse the buffer's memory. */
         memset(vector_at(&world->region, &r->records, 0), 0,
                (size_t)r->records.count * r->records.item_bytes);
         r->records.count = r->first = 0;
@@ -337,7 +342,8 @@ void poll_look(struct world *world, uint32_t id)
     bool idle = w->waiting.first == 0 && w->busy == 0 && r->holds == 0;
     bool shared = r->listeners.count == 0;
     if (r->stage == READER_READS)
-        poll_commit(world, id); /* what no commit has said, or what got no answer */
+        /* Send uncommitted offsets, including those whose commit got no response. */
+        poll_commit(world, id);
     if (w->state == WORKER_ENDS || (shared && !idle))
         return;
     r->polled_ns = world->now_ns;
@@ -368,7 +374,8 @@ void poll_look(struct world *world, uint32_t id)
     tasks_begin(world, id);
 }
 
-/* close(): what was polled is done, and the group hears so. */
+/* Implements close(): commits the final offsets and leaves the group. With commit=auto or batch,
+ * all polled records count as processed. */
 void poll_close(struct world *world, uint32_t id)
 {
     struct reader *r = reader_of(world, id);

@@ -1,10 +1,10 @@
-/* What a queue, its brokers and its workers look like from outside. */
+/* Reads the state of a RabbitMQ queue, its brokers and its workers without changing it. */
 #include "sim/worker/queue_view.h"
 
 #include "sim/rabbitmq/broker.h"
 #include "sim/worker/worker.h"
 
-/* --- who belongs to it ------------------------------------------------------------------------ */
+/* --- Brokers and workers ---------------------------------------------------------------------- */
 
 uint32_t queue_broker_next(const struct world *world, uint32_t queue, uint32_t broker)
 {
@@ -90,9 +90,9 @@ uint32_t queue_hands_read(const struct world *world, uint32_t worker, struct que
     return count;
 }
 
-/* --- who left --------------------------------------------------------------------------------- */
+/* --- Stopped workers -------------------------------------------------------------------------- */
 
-/* In a quorum queue a consumer is known by its channel at the node where it is connected. */
+/* A quorum queue identifies a consumer by its channel on the node that it is connected to. */
 static uint32_t held_in_quorum(const struct world *world, const struct broker *b, uint32_t worker)
 {
     uint32_t held = 0;

@@ -1,10 +1,10 @@
 /*
- * A worker in a group of readers: it joins, sends heartbeats, and joins again when others come or
- * go.
+ * Manages a worker's membership in a Kafka consumer group: it joins, sends heartbeats, and rejoins
+ * when members come or go.
  *
- * Heartbeats come from a thread of their own, so a worker that is busy stays in its group until it
- * has not polled for max-poll-interval (kafka.group.1).  It joins anew with its next poll, and
- * until all have done so nobody reads (kafka.rebalance.1).
+ * A separate thread sends the heartbeats, so a busy worker stays in its group until it has not
+ * polled for max-poll-interval (kafka.group.1). A worker rejoins on its next poll, and no member
+ * consumes until all of them have rejoined (kafka.rebalance.1).
  */
 #include "sim/engine/hot.h"
 #include "sim/kafka/broker.h"
@@ -13,7 +13,7 @@
 #define TICK_NS        (100 * MS_NS)
 #define JOIN_MARGIN_NS (5 * SECOND_NS)  /* JOIN_GROUP_TIMEOUT_LAPSE of the Java client */
 #define BEAT_NS        (3 * SECOND_NS)  /* heartbeat.interval.ms */
-#define CLOSE_NS       (30 * SECOND_NS) /* the longest that close() waits for an answer */
+#define CLOSE_NS       (30 * SECOND_NS) /* The maximum time that close() waits for a response. */
 
 static struct reader *reader_of(const struct world *world, uint32_t id)
 {
@@ -26,7 +26,7 @@ static void tick_later(struct world *world, uint32_t id)
     world_after(world, TICK_NS, id, WORKER_EVENT_TICK, &payload);
 }
 
-/* To the coordinator. */
+/* Sends a request to the group coordinator. */
 bool reader_say(struct world *world, uint32_t id, struct message *what, bool answered)
 {
     struct reader *r = reader_of(world, id);
@@ -40,7 +40,8 @@ bool reader_say(struct world *world, uint32_t id, struct message *what, bool ans
     return coordinator != 0 && view_say(world, id, &r->view, coordinator, what, answered);
 }
 
-/* Its constructor throws, or poll(): the app closes it, and makes another one after a while. */
+/* Models an exception from the consumer's constructor or from poll(): the application closes the
+ * consumer and creates a new one after recovery_interval. */
 static void throws(struct world *world, uint32_t id, const char *line, const char *cause)
 {
     struct reader *r = reader_of(world, id);
@@ -104,7 +105,8 @@ COLD static void positions_request(struct world *world, uint32_t id)
     r->coordinator = reader_say(world, id, &request, true) ? coordinator : 0;
 }
 
-/* What it has not begun is given back, and others may get it. */
+/* Drops the assignment and the buffered records, which other members may then receive, and
+ * prepares to rejoin. */
 void reader_anew(struct world *world, uint32_t id)
 {
     struct reader *r = reader_of(world, id);
@@ -144,7 +146,8 @@ COLD static void joined(struct world *world, uint32_t id, const struct message *
         positions_request(world, id);
 }
 
-/* The coordinator says that it is not, or that the group has gone on without this one. */
+/* Handles a group error: either the broker is no longer the coordinator, or the group has moved
+ * on and this member must rejoin. */
 static void told_off(struct world *world, uint32_t id, uint32_t error)
 {
     struct reader *r = reader_of(world, id);
@@ -190,7 +193,7 @@ static void heard(struct world *world, uint32_t id, uint32_t from, const struct 
     }
 }
 
-/* What was asked there has no answer. */
+/* Handles a lost connection to a broker, whose pending requests will get no response. */
 COLD static void link_lost(struct world *world, uint32_t id, uint32_t broker)
 {
     struct reader *r = reader_of(world, id);
@@ -234,7 +237,7 @@ void reader_socket(struct world *world, uint32_t id, uint32_t socket, enum socke
     poll_fetch(world, id);
 }
 
-/* --- its life --------------------------------------------------------------------------------- */
+/* --- Process lifecycle ------------------------------------------------------------------------ */
 
 void reader_start(struct world *world, uint32_t id)
 {
@@ -282,7 +285,7 @@ static void beats(struct world *world, uint32_t id)
     component_log(world, id, "consumer poll timeout has expired: max.poll.interval.ms");
     reader_leave(world, id);
     r->must_join = 1;
-    r->beat_ns = TIME_NEVER - BEAT_NS; /* it is out until it polls */
+    r->beat_ns = TIME_NEVER - BEAT_NS; /* It stays out of the group until it polls. */
 }
 
 void reader_tick(struct world *world, uint32_t id)
@@ -298,9 +301,9 @@ void reader_tick(struct world *world, uint32_t id)
         link_lost(world, id, broker);
     view_look(world, id, &r->view, parameter_text(world, id, WORKER_FROM));
     if (r->stage >= READER_ASKS && r->leads != 0 && r->partitions != view_partitions(&r->view))
-        r->must_join = 1; /* there are new ones */
+        r->must_join = 1; /* The topic has new partitions. */
     if (r->stage == READER_JOINS && r->coordinator != view_leader(world, &r->view, 0))
-        reader_anew(world, id); /* there is another coordinator */
+        reader_anew(world, id); /* The coordinator has changed. */
     if (r->stage == READER_JOINS && is_join_expired(world, id)) {
         view_disconnect(world, id, &r->view, r->coordinator);
         link_lost(world, id, r->coordinator);

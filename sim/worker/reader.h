@@ -1,6 +1,4 @@
-/*
- * The state of a worker that reads a log: its place in a group of readers, and its records.
- */
+/* The state of a worker that consumes from Kafka: its consumer group membership and its records. */
 #ifndef SIM_WORKER_READER_H
 #define SIM_WORKER_READER_H
 
@@ -9,19 +7,19 @@
 #define AUTO_COMMIT_NS (5 * SECOND_NS) /* auto.commit.interval.ms */
 
 enum reader_stage {
-    READER_OUT,   /* it has to join */
-    READER_JOINS, /* its answer comes when all have joined */
-    READER_ASKS,  /* for the positions of its partitions */
+    READER_OUT,   /* It has to join the group. */
+    READER_JOINS, /* It waits for the join response, which comes when all members have joined. */
+    READER_ASKS,  /* It waits for the committed offsets of its partitions. */
     READER_READS
 };
 
-/* A partition that it reads, behind the fetches. */
+/* The offsets of an assigned partition that trail its fetch position. */
 struct reader_part {
-    uint64_t polled;                   /* the next that a poll takes */
-    uint64_t done;                     /* the next to work on after a death */
-    uint64_t committed;                /* the last that was sent */
-    uint64_t last_record;              /* the last that was fetched, or 0 after a seek */
-    uint32_t polled_epoch, done_epoch; /* the leader epochs of the records before these offsets */
+    uint64_t polled;      /* The next offset that a poll takes. */
+    uint64_t done;        /* The offset at which processing would resume after a crash. */
+    uint64_t committed;   /* The offset in the last commit that was sent. */
+    uint64_t last_record; /* The last fetched record, or 0 after a seek. */
+    uint32_t polled_epoch, done_epoch; /* The leader epochs of the records before these offsets. */
     /* Only listener threads use the rest. */
     uint32_t first;   /* The index of its first buffered record in the reader's `records`. */
     uint32_t rewound; /* Its next fetch repeats records, so it cannot have skipped any. */
@@ -53,23 +51,26 @@ struct reader {
     struct log_view view;
     uint32_t stage; /* enum reader_stage */
     uint32_t group, generation;
-    uint32_t must_join;      /* 1: with its next poll */
-    uint32_t committing;     /* the broker whose answer is awaited; 0: none */
-    uint32_t holds;          /* 1: its records wait for that answer (commit=before) */
-    uint32_t partitions;     /* that it knew of when it joined */
-    uint32_t leads;          /* KAFKA_LEADS: when it knows of others, all join anew */
-    uint32_t first;          /* How many of `records` were polled. */
-    uint32_t coordinator;    /* The broker that owes it an assignment or positions, or 0. */
-    uint32_t closing;        /* 1: it said goodbye, and waits for an answer; 2: that is over */
-    struct vector parts;     /* struct reader_part, in the order of the fetcher's */
-    struct vector records;   /* struct reader_record */
+    uint32_t must_join;  /* 1 if it must rejoin on its next poll. */
+    uint32_t committing; /* The broker whose commit response is pending, or 0. */
+    uint32_t holds;      /* 1 if processing waits for that response (commit=before). */
+    uint32_t partitions; /* The partition count that it knew when it joined. */
+    /* KAFKA_LEADS if it is the group leader, which starts a rebalance when the partition count
+     * changes. */
+    uint32_t leads;
+    uint32_t first;       /* How many of `records` were polled. */
+    uint32_t coordinator; /* The broker from which it awaits an assignment or offsets, or 0. */
+    /* 1 while it waits for the response to its leave request, and 2 once that wait is over. */
+    uint32_t closing;
+    struct vector parts;   /* struct reader_part, in the same order as the fetcher's partitions. */
+    struct vector records; /* struct reader_record */
     struct vector listeners; /* It is empty if all threads share the records of one poll. */
     struct vector failed;    /* struct failed_record */
     uint64_t polled_ns, beat_ns, commit_ns, join_ns;
     uint64_t recommit; /* 1: the next auto-commit includes the offsets that have not changed */
     struct fetcher fetcher;
-    struct partition_set undone;      /* parts whose `polled` and `done` may differ */
-    struct partition_set uncommitted; /* parts whose `done` and `committed` may differ */
+    struct partition_set undone;      /* Partitions whose `polled` and `done` may differ. */
+    struct partition_set uncommitted; /* Partitions whose `done` and `committed` may differ. */
 };
 
 /* Returns NULL if the reader does not have that partition. */

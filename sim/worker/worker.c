@@ -1,4 +1,7 @@
-/* The life of a worker's process: its connection, its heartbeat, and its kind. */
+/*
+ * Implements a worker's process lifecycle, its RabbitMQ connection and heartbeats, and its
+ * component definition.
+ */
 #include "sim/worker/worker.h"
 
 #include "sim/engine/hot.h"
@@ -11,10 +14,11 @@
 #include "sim/rabbitmq/broker.h"
 #include "sim/route/process_routes.h"
 
-#define SILENT_BEATS 4u               /* half intervals without a byte: 2 heartbeats */
+/* Half intervals without received data, which equals 2 heartbeat intervals. */
+#define SILENT_BEATS 4u
 #define HANDSHAKE_NS (10 * SECOND_NS) /* DEFAULT_HANDSHAKE_TIMEOUT of the Java client */
 
-/* --- its connection --------------------------------------------------------------------------- */
+/* --- Connection ------------------------------------------------------------------------------- */
 
 static void later(struct world *world, uint32_t id, uint64_t delay_ns, enum worker_event what,
                   uint32_t number)
@@ -48,7 +52,8 @@ COLD static void connects(struct world *world, uint32_t id)
 
 COLD static void leaves(struct world *world, uint32_t id);
 
-/* The socket is closed, or is no more: it tries again in a while, when each broker had its turn. */
+/* Handles a closed or lost socket. If connecting failed, the worker tries the next broker at
+ * once; otherwise, or after trying every broker, it waits for recovery_interval. */
 COLD static void cut_off(struct world *world, uint32_t id)
 {
     struct worker *w = worker_of(world, id);
@@ -77,7 +82,7 @@ COLD static void closes(struct world *world, uint32_t id)
     cut_off(world, id);
 }
 
-/* The channel is open: it asks for messages. */
+/* Starts consuming once the channel is open. */
 COLD static void consumes(struct world *world, uint32_t id, const struct message *opened)
 {
     struct worker *w = worker_of(world, id);
@@ -164,7 +169,8 @@ static void worker_socket(struct world *world, uint32_t id, uint32_t connection,
     }
 }
 
-/* Both sides send a heartbeat each half interval; a side that is silent for two is gone. */
+/* Both sides send a heartbeat every half interval. A peer that is silent for two intervals is
+ * considered dead. */
 COLD static void beats(struct world *world, uint32_t id)
 {
     struct worker *w = worker_of(world, id);
@@ -177,7 +183,7 @@ COLD static void beats(struct world *world, uint32_t id)
     later(world, id, w->heartbeat_ns / 2, WORKER_EVENT_BEAT, w->connections);
 }
 
-/* --- its life --------------------------------------------------------------------------------- */
+/* --- Process lifecycle ------------------------------------------------------------------------ */
 
 static void gone(struct world *world, uint32_t id)
 {
@@ -197,14 +203,14 @@ static void gone(struct world *world, uint32_t id)
     vector_clear(&world->region, &w->missed);
 }
 
-/* SIGTERM: it takes nothing new, finishes what it has begun, and closes its channel: then the
- * broker has all of its acks. */
+/* Continues a graceful shutdown after SIGTERM. The worker takes no new messages, finishes those
+ * in progress, and closes its channel, so that the broker receives all of its acks. */
 COLD static void leaves(struct world *world, uint32_t id)
 {
     struct worker *w = worker_of(world, id);
     const struct message close = amqp_message(AMQP_CLOSE);
     if (w->busy != 0 || (w->reads != 0 && w->waiting.first != 0))
-        return; /* of a log it finishes all that its last poll took */
+        return; /* A Kafka consumer finishes all records of its last poll. */
     w->awaits_schedule = w->runs.scheduled_run != 0;
     if (w->awaits_schedule != 0)
         return;
@@ -301,7 +307,7 @@ static void worker_event(struct world *world, uint32_t id, const struct event *e
     handler_settle(world, id);
 }
 
-/* What came due while it was paused. */
+/* Handles the events that came due while the worker was paused. */
 static void thaws(struct world *world, uint32_t id)
 {
     late_happen(world, id, &worker_of(world, id)->missed, happens);
@@ -346,9 +352,10 @@ static void worker_signal(struct world *world, uint32_t id, enum signal signal)
     worker_settled(world, id);
 }
 
-/* --- its settings ----------------------------------------------------------------------------- */
+/* --- Settings --------------------------------------------------------------------------------- */
 
-/* What the broker knows of it is said anew on a new connection. */
+/* Applies a changed setting. The worker reconnects to send the broker any setting that the
+ * broker must know. */
 static void worker_changed(struct world *world, uint32_t id, unsigned parameter)
 {
     struct worker *w = worker_of(world, id);
@@ -357,13 +364,13 @@ static void worker_changed(struct world *world, uint32_t id, unsigned parameter)
     if (w->state == WORKER_DOWN || component_at(world, id)->paused != 0)
         return;
     if (log || w->reads != 0) {
-        if (parameter == WORKER_FROM || parameter == WORKER_GROUP) { /* as if it was restarted */
+        if (parameter == WORKER_FROM || parameter == WORKER_GROUP) { /* This acts like a restart. */
             tcp_process_ended(world, id);
             gone(world, id);
-            component_at(world, id)->life++; /* what was due for it before means nothing */
+            component_at(world, id)->life++; /* This invalidates its pending events. */
             starts(world, id);
         } else if (parameter == WORKER_SESSION_TIMEOUT && w->reader.stage >= READER_ASKS) {
-            w->reader.must_join = 1; /* its group has to know */
+            w->reader.must_join = 1; /* The group must learn the new timeout. */
         }
         tasks_begin(world, id);
         return;
@@ -418,7 +425,7 @@ static void worker_depends(const struct world *world, uint32_t id, struct depend
     uint32_t queues = names_count(parameter_text(world, id, WORKER_FROM));
     bool reads = parameter_get(world, id, WORKER_CALLS_OP) == POOL_SELECT;
     for (uint32_t i = 0, part; (part = parameters_lead_to(world, id, i)) != 0; i++) {
-        /* Any of its brokers will do; what it calls it needs besides. */
+        /* Any one of its brokers is enough, but it also needs the component that it calls. */
         uint16_t need =
             pools_of(world, id)->named != 0 && i >= queues ? (uint16_t)(i - queues + 1) : 0;
         bool unused = reads ? i == queues && pools_standby(world, id, 0) != 0 : i > queues;

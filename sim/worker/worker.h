@@ -1,9 +1,10 @@
 /*
- * The kind `worker`: takes messages from a queue, does them, and acks.
+ * The `worker` component, which takes messages from a broker, processes them and acknowledges them.
  *
- * Messages wait in its memory for a thread.  When it loses its connection it forgets those that it
- * has not begun, for the broker hands them out again; the ones in work it finishes, though their
- * acks reach nobody any more.  Messages that it acked before the work stay with it.
+ * Messages wait in the worker's memory for a thread. When the worker loses its connection, it drops
+ * the messages that it has not started, because the broker redelivers them. It finishes those in
+ * progress, although their acks can no longer be delivered. It keeps the messages that it acked
+ * before processing.
  */
 #ifndef SIM_QUEUE_WORKER_H
 #define SIM_QUEUE_WORKER_H
@@ -22,16 +23,16 @@ enum worker_parameter {
     WORKER_FROM,
     WORKER_WORK,
     WORKER_THREADS,
-    WORKER_PREFETCH, /* 0: no limit */
+    WORKER_PREFETCH, /* 0 means no limit. */
     WORKER_ACK,
     WORKER_RECOVERY,
-    WORKER_GROUP, /* from here on for a log */
+    WORKER_GROUP, /* The Kafka settings start here. */
     WORKER_COMMIT,
     WORKER_SESSION_TIMEOUT,
     WORKER_MAX_POLL_INTERVAL,
     WORKER_OFFSET_RESET,
     WORKER_CALLS,
-    WORKER_CALLS_OP, /* from here on for a database */
+    WORKER_CALLS_OP, /* The database settings start here. */
     WORKER_CALLS_KEYS,
     WORKER_FALLBACK,
     WORKER_CONNECT_TIMEOUT,
@@ -44,9 +45,9 @@ enum worker_parameter {
     WORKER_FIXED_DELAY,
     WORKER_RETRY_ATTEMPTS,
     WORKER_LETTUCE,                                           /* enum lettuce_parameter */
-    WORKER_CONCURRENCY = WORKER_LETTUCE + LETTUCE_PARAMETERS, /* 0: `threads` applies. */
+    WORKER_CONCURRENCY = WORKER_LETTUCE + LETTUCE_PARAMETERS, /* If 0, `threads` applies. */
     WORKER_MAX_POLL_RECORDS,
-    WORKER_MAX_FAILURES, /* 0: there is no error handler. */
+    WORKER_MAX_FAILURES, /* If 0, there is no error handler. */
     WORKER_FAILURE_BACKOFF,
     WORKER_DEAD_LETTER,
     WORKER_REQUEUE,
@@ -61,7 +62,7 @@ enum worker_reset { RESET_LATEST, RESET_EARLIEST };
 
 enum task_state { TASK_FREE, TASK_WAITS, TASK_RUNS };
 
-/* A message that it has; told by its place + 1. */
+/* A message that the worker holds. Its id is its index + 1. */
 struct task {
     uint32_t before, after;
     uint32_t write;
@@ -69,44 +70,48 @@ struct task {
     uint16_t flags; /* enum amqp_flag */
     uint64_t key;
     uint64_t tag;
-    uint32_t connection; /* on which it came, as `connections` counts */
-    uint32_t acked;      /* 1: acked already, so the broker will not deliver it again */
-    uint32_t run;        /* The run of its route, while it has one. */
+    /* The number of the connection that delivered it (see `connections`), or a Kafka record's
+     * partition. */
+    uint32_t connection;
+    uint32_t acked; /* 1 if it is already acked, so the broker will not deliver it again. */
+    uint32_t run;   /* The run of its route, while it has one. */
     union {
-        uint32_t epoch;    /* of a Kafka record: its leader epoch */
+        uint32_t epoch;    /* A Kafka record's leader epoch. */
         uint32_t consumer; /* The index of the RabbitMQ consumer that received it. */
     };
-    uint32_t failures;      /* Of this delivery from RabbitMQ. */
+    uint32_t failures;      /* Failed attempts for this delivery from RabbitMQ. */
     uint32_t next_buffered; /* The next waiting task of that consumer, or 0. */
 };
 
 enum worker_state { WORKER_DOWN, WORKER_AWAY, WORKER_CONNECTS, WORKER_CONSUMES, WORKER_ENDS };
 
 struct worker {
-    struct pools pools; /* These four come first. */
+    struct pools pools; /* These four members must come first. */
     struct calls calls;
     struct runs runs;
     struct shorthand shorthand;
     uint64_t done, done_twice, failed;
     uint64_t served_without, given_up, dead_lettered;
-    uint64_t assigned_ns; /* when its group last gave it partitions */
-    uint64_t takeover_ns; /* from another member's end until then; 0: none has ended */
-    uint32_t state;       /* enum worker_state */
+    uint64_t assigned_ns; /* When its group last assigned it partitions. */
+    /* The time from another member's stop to the assignment, or 0 if none has stopped. */
+    uint64_t takeover_ns;
+    uint32_t state; /* enum worker_state */
     uint32_t busy;
     struct connector on;
     struct discovery discovery;
-    uint32_t connections; /* so far */
-    uint32_t tried;       /* brokers tried in a row without a connection */
-    uint32_t begun_last;  /* messages that it had begun when its process ended last */
+    uint32_t connections; /* Connection attempts so far. */
+    uint32_t tried;       /* Brokers tried in a row without getting a connection. */
+    uint32_t begun_last;  /* Messages that were in progress when its process last ended. */
     uint32_t free;
     struct vector tasks;
     struct row_list waiting, running;
     uint32_t waiting_count;
-    uint32_t beats;        /* since something was heard */
-    uint64_t heartbeat_ns; /* that the broker asked for */
-    struct vector missed;  /* struct late_event: what came due while it was paused */
-    uint32_t reads;        /* 1: from a log */
-    uint32_t lost_last;    /* and those that were acked already: they are gone */
+    uint32_t beats;        /* Heartbeats sent since it last received anything. */
+    uint64_t heartbeat_ns; /* The heartbeat interval that the broker requested. */
+    struct vector missed;  /* struct late_event: events that came due while it was paused. */
+    uint32_t reads;        /* 1 if it consumes from Kafka. */
+    /* Acked but unfinished messages that were lost when its process last ended. */
+    uint32_t lost_last;
     struct reader reader;
     uint32_t route;           /* The component that `route=` names, or 0. */
     uint32_t awaits_schedule; /* Its shutdown waits for a scheduled run. */
@@ -116,14 +121,14 @@ struct worker {
     struct vector unsent_acks; /* struct message: acks that wait for room in the send buffer */
 };
 
-/* The numbers of its events; u32[0]: that number, u32[1]: a task or a connection, u32[2]: the life
- * of the process. */
+/* The worker's events. In the payload, u32[0] is the event, u32[1] a task or a connection, and
+ * u32[2] the process generation (`life`). */
 enum worker_event {
     WORKER_EVENT_DONE = 1,
     WORKER_EVENT_CONNECT,
-    WORKER_EVENT_HANDSHAKE, /* it should be over */
+    WORKER_EVENT_HANDSHAKE, /* The handshake's timeout. */
     WORKER_EVENT_BEAT,
-    WORKER_EVENT_TICK, /* of a reader */
+    WORKER_EVENT_TICK, /* The periodic tick of a Kafka consumer. */
     WORKER_EVENT_CALL, /* This event and the next three have payloads of their own. */
     WORKER_EVENT_POOL,
     WORKER_EVENT_CURE,
@@ -136,18 +141,20 @@ static inline struct worker *worker_of(const struct world *world, uint32_t id)
     return component_state(world, id);
 }
 
-void worker_leaves(struct world *world, uint32_t id); /* it ends as soon as it may */
+/* If the worker is shutting down, exits as soon as it can. */
+void worker_leaves(struct world *world, uint32_t id);
 
-/* --- worker_tasks.c: messages in its hands -----------------------------------------------------
- */
+/* --- worker_tasks.c: the messages that the worker holds --------------------------------------- */
 
 void tasks_take(struct world *world, uint32_t id, const struct message *what);
-void tasks_begin(struct world *world, uint32_t id); /* as many as there are threads */
-void tasks_start(struct world *world, uint32_t id, uint32_t task); /* A thread takes it. */
+void tasks_begin(struct world *world, uint32_t id); /* Starts a waiting task on each free thread. */
+void tasks_start(struct world *world, uint32_t id, uint32_t task); /* Runs the task on a thread. */
 void tasks_done(struct world *world, uint32_t id, uint32_t task);
-void tasks_cut_off(struct world *world, uint32_t id);    /* the connection is gone */
-void tasks_forget(struct world *world, uint32_t id);     /* the process is gone */
-void tasks_flush_acks(struct world *world, uint32_t id); /* The send buffer has room again. */
+void tasks_cut_off(struct world *world, uint32_t id); /* Called when the connection is lost. */
+/* Drops all tasks, as when the process ends. */
+void tasks_forget(struct world *world, uint32_t id);
+/* Called when the send buffer has room again. */
+void tasks_flush_acks(struct world *world, uint32_t id);
 /* Ends a running task that has failed.  RabbitMQ gets a nack unless it already has an ack. */
 void tasks_reject(struct world *world, uint32_t id, uint32_t task, bool requeue);
 /* Removes a running or waiting task, without a response to the broker. */
@@ -155,28 +162,31 @@ void tasks_remove(struct world *world, uint32_t id, uint32_t task);
 /* Queues a Kafka record.  Returns its task, or 0 if the region is full. */
 uint32_t tasks_read(struct world *world, uint32_t id, const struct reader_record *record);
 
-/* --- reader.c: its place in a group of readers; poll.c: records ----------------------------------
- */
+/* --- reader.c: consumer group membership; poll.c: records ------------------------------------- */
 
 void reader_start(struct world *world, uint32_t id);
 void reader_gone(struct world *world, uint32_t id);
 void reader_socket(struct world *world, uint32_t id, uint32_t socket, enum socket_event what);
 void reader_tick(struct world *world, uint32_t id);
-bool reader_leave(struct world *world, uint32_t id); /* it says goodbye; false: to nobody */
-void reader_anew(struct world *world, uint32_t id);  /* joins again: its settings changed */
+/* Sends a leave request. Returns false if none was sent. */
+bool reader_leave(struct world *world, uint32_t id);
+void reader_anew(struct world *world, uint32_t id); /* Drops the assignment and rejoins. */
 bool reader_say(struct world *world, uint32_t id, struct message *what, bool answered);
 
-void poll_look(struct world *world, uint32_t id);  /* takes the next records, when it can */
-void poll_fetch(struct world *world, uint32_t id); /* asks the leaders for more */
+void poll_look(struct world *world, uint32_t id); /* Polls for the next records if it can. */
+/* Fetches more records from the partition leaders. */
+void poll_fetch(struct world *world, uint32_t id);
 void poll_fetched(struct world *world, uint32_t id, uint32_t from, const struct message *what);
-void poll_placed(struct world *world, uint32_t id, const struct message *what); /* of a reset */
+/* Handles the response to an offset reset. */
+void poll_placed(struct world *world, uint32_t id, const struct message *what);
 void poll_done(struct world *world, uint32_t id, uint32_t place, uint64_t offset, uint32_t epoch);
-void poll_uncommitted(struct world *world, uint32_t id); /* nobody knows: it says all again */
+/* Marks all offsets as uncommitted, so that the next commit sends them again. */
+void poll_uncommitted(struct world *world, uint32_t id);
 void poll_committed(struct world *world, uint32_t id, enum kafka_error error);
 void poll_assign(struct world *world, uint32_t id, uint32_t first, uint32_t count);
 void poll_positions(struct world *world, uint32_t id, const struct message *what);
 void poll_forget(struct world *world, uint32_t id);
-void poll_close(struct world *world, uint32_t id); /* it ends in good order */
+void poll_close(struct world *world, uint32_t id); /* Closes the consumer gracefully. */
 
 /* Makes a task of a buffered record, and returns the task. */
 uint32_t poll_take(struct world *world, uint32_t id, const struct reader_record *record);
@@ -186,7 +196,8 @@ void poll_keep_undone(const struct world *world, struct reader *r, const struct 
 /* Commits the offsets that have changed, or does so when the pending commit has been answered. */
 void poll_commit(struct world *world, uint32_t id);
 
-void tasks_again(struct world *world, uint32_t id, uint32_t task); /* it came to nothing */
+/* Repeats a failed task on the same thread. */
+void tasks_again(struct world *world, uint32_t id, uint32_t task);
 struct task *tasks_at(const struct world *world, uint32_t id, uint32_t task);
 
 /* --- listener.c ------------------------------------------------------------------------------- */
@@ -248,11 +259,11 @@ void handler_settle(struct world *world, uint32_t id);
 /* Continues after a task has ended.  This is in worker.c. */
 void worker_proceed(struct world *world, uint32_t id);
 
-/* --- worker_parameters.c
- * ---------------------------------------------------------------------------- */
+/* --- worker_parameters.c ---------------------------------------------------------------------- */
 
 extern const unsigned worker_metric_count;
-/* A metric about its calls, of a worker that has no cure for them: a monitor is not told. */
+/* Returns true if the metric is hidden from monitors: either no real exporter has it, or it
+ * concerns calls and the worker has no resilience policy or fallback for them. */
 bool worker_keeps_quiet(const struct world *world, uint32_t id, const struct metric *row);
 extern const struct parameter worker_parameters[];
 extern const struct metric worker_metrics[];

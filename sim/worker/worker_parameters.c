@@ -1,4 +1,4 @@
-/* The tables of the kind `worker`: its parameters and its metrics. */
+/* Defines the parameters and metrics of the `worker` component. */
 #include "sim/resilience/mitigation_parameters.h"
 #include "sim/kafka/broker.h"
 #include "sim/outbound/lettuce_parameters.h"
@@ -150,7 +150,7 @@ _Static_assert(sizeof worker_parameters / sizeof worker_parameters[0] ==
                    WORKER_PARAMETERS + RESTART_PARAMETERS,
                "a row for each parameter");
 
-/* Also what it has, and has not begun. */
+/* With RabbitMQ, the lag includes the messages that the worker has prefetched but not started. */
 static bool read_lag(struct world *world, uint32_t id, struct value *value)
 {
     uint32_t from = component_named(world, parameter_text(world, id, WORKER_FROM), 0);
@@ -205,7 +205,7 @@ static uint64_t log_waits_since(const struct world *world, uint32_t log, uint32_
     return since_ns;
 }
 
-/* A queue that is down does not say what it has. */
+/* The metric has no value while the queue is unavailable. */
 static bool read_oldest(struct world *world, uint32_t id, struct value *value)
 {
     uint32_t from = component_named(world, parameter_text(world, id, WORKER_FROM), 0);

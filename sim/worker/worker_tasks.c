@@ -1,11 +1,12 @@
-/* The messages that a worker has: waiting for a thread, in work, done and acked. */
+/* Tracks a worker's messages as tasks, which wait for a thread, run, and are acknowledged. */
 #include <string.h>
 
 #include "sim/kafka/shared.h"
 #include "sim/net/tcp/tcp.h"
 #include "sim/worker/worker.h"
 
-#define REDELIVERY_NS MS_NS /* at least: a call that is refused at once takes no time */
+/* The minimum delay before a retry, because a call that is refused immediately takes no time. */
+#define REDELIVERY_NS MS_NS
 
 static struct task *task_at(const struct world *world, const struct worker *w, uint32_t task)
 {
@@ -69,7 +70,7 @@ void tasks_take(struct world *world, uint32_t id, const struct message *what)
     struct worker *w = worker_of(world, id);
     uint32_t task = task_new(world, w);
     if (task == 0)
-        return; /* the region is full: the world stops */
+        return; /* The region is full, so the world stops. */
     message_tracking_take(world, w->on.socket, MESSAGE_TRACKING_TO_WORKER, what->amqp.write);
     *task_at(world, w, task) =
         (struct task){.write = (uint32_t)what->amqp.write,
@@ -93,7 +94,7 @@ uint32_t tasks_read(struct world *world, uint32_t id, const struct reader_record
     const struct log_record *what = log_record(world, record->record);
     uint32_t task = task_new(world, w);
     if (task == 0)
-        return 0; /* the region is full: the world stops */
+        return 0; /* The region is full, so the world stops. */
     *task_at(world, w, task) = (struct task){.write = what->write,
                                              .state = TASK_WAITS,
                                              .flags = what->keyed != 0 ? AMQP_KEYED : 0,

@@ -6,7 +6,8 @@
 #include "sim/net/tcp/tcp_inside.h"
 
 #define SOCKET_CLOSE_NS 8500u /* TRUTH net.close.many */
-/* So few closes take about half a millisecond together, which is not worth an event for each. */
+/* This many closes take only about half a millisecond together, which is not worth an event for
+ * each. */
 #define IMMEDIATE_CLOSES 64u
 
 bool tcp_closing_defer(struct world *world, uint32_t connection, unsigned e, bool resets)

@@ -1,22 +1,24 @@
 /*
- * TCP: the one timer of an end, for time-outs, delayed ACKs, keepalive and TIME_WAIT.
+ * Manages the single timer of a TCP endpoint, which serves retransmission timeouts, delayed ACKs,
+ * keepalive and TIME_WAIT.
  *
- * A busy end moves its deadlines with each segment and leaves its timer where it is: it fires
- * early, finds nothing due and is set again.
+ * A busy endpoint moves its deadlines with every segment but leaves the timer alone. The timer
+ * fires early, finds nothing due, and is set again.
  *
- * A quiet end gets its ACK long before the time-out, so its timer would fire for nothing.  A timer
- * is therefore only reserved at first (queue_reserve).  It stays out of the queue while it would do
- * nothing, or while a segment of the connection arrives before it: that segment's event decides
- * again.  A timer that enters the queue late fires exactly when it would have fired.
+ * A quiet endpoint gets its ACK long before the timeout, so its timer would fire needlessly. A
+ * timer is therefore only reserved at first (queue_reserve). It stays out of the event queue while
+ * it would do nothing, or while one of the connection's segments will arrive earlier, because that
+ * segment's event decides again. A timer that is queued late fires exactly when it otherwise would
+ * have.
  */
 #include "sim/net/tcp/tcp_inside.h"
 
 #include "sim/machine/machine.h"
 #include "sim/net/way.h"
 
-/* --- keepalive -------------------------------------------------------------------------- */
+/* --- Keepalive -------------------------------------------------------------------------------- */
 
-/* Only while nothing is under way that the peer has to answer. */
+/* Keepalive applies only while there is no unsent or unacknowledged data. */
 static bool keeps_alive(const struct world *world, const struct tcp_end *end)
 {
     const struct tcp_flight *flight = tcp_flight(world, end);
@@ -25,7 +27,7 @@ static bool keeps_alive(const struct world *world, const struct tcp_end *end)
            (end->state == TCP_ESTABLISHED || end->state == TCP_CLOSE_WAIT);
 }
 
-/* Linux tcp_keepalive_timer: counted from the last segment that came. */
+/* As in Linux's tcp_keepalive_timer, the time counts from the last segment received. */
 static uint64_t keepalive_due(const struct world *world, const struct tcp_end *end)
 {
     struct tcp_keepalive options = tcp_keepalive_of(world, end);
@@ -40,7 +42,7 @@ static void keepalive(struct world *world, uint32_t index, unsigned e)
         return;
     struct tcp_keepalive options = tcp_keepalive_of(world, end);
     bool over = end->probes >= options.count;
-    if (options.user_timeout_ms != 0) /* it decides in place of the count */
+    if (options.user_timeout_ms != 0) /* TCP_USER_TIMEOUT overrides the probe count. */
         over = end->probes > 0 && since_ns(world, end->heard_ms) >= options.user_timeout_ms * MS_NS;
     if (over) {
         tcp_send_reset(world, index, e);
@@ -52,7 +54,7 @@ static void keepalive(struct world *world, uint32_t index, unsigned e)
     tcp_send_stale(world, index, e);
 }
 
-/* --- the timer -------------------------------------------------------------------------- */
+/* --- The timer -------------------------------------------------------------------------------- */
 
 static void earlier(uint64_t *due, uint64_t at_ns)
 {
@@ -78,13 +80,13 @@ void tcp_timer_queue(struct world *world, uint32_t index, unsigned e)
     end->timer = queue_push_reserved(&world->region, &world->queue, end->timer, &event);
 }
 
-/* Only a reserved timer that had nothing to do can pass. */
+/* Only a reserved timer that had nothing to do can pass its time without firing. */
 static bool timer_passed(const struct world *world, const struct tcp_end *end)
 {
     return queue_passed(&world->queue, end->timer, end->timer_at_ns, world->now_ns);
 }
 
-/* Will tcp_timers_review run for the connection before that time? */
+/* Returns whether tcp_timers_review is certain to run for the connection before that time. */
 static bool reviewed_before(const struct world *world, uint32_t index, uint64_t time_ns)
 {
     const struct connection *connection = tcp_at(world, index);
@@ -96,7 +98,7 @@ void tcp_timer_review(struct world *world, uint32_t index, unsigned e)
 {
     struct tcp_end *end = &tcp_at(world, index)->ends[e];
     if (end->flight == 0 && end->state == TCP_ESTABLISHED && !end_is(end, END_KEEPALIVE))
-        return; /* it would do nothing; a new deadline comes by tcp_timer_arm */
+        return; /* The timer would do nothing. tcp_timer_arm handles any new deadline. */
     if (timer_passed(world, end))
         end->timer = 0;
     else if (!reviewed_before(world, index, end->timer_at_ns))
@@ -116,8 +118,9 @@ void tcp_end_lingers(struct world *world, uint32_t index, unsigned e, uint64_t d
     tcp_timer_queue(world, index, e);
 }
 
-/* Linux keeps tcp_max_tw_buckets of them: half as many as its table of connections has rows, one
- * for 128 KiB of memory, rounded up to a power of two (tcp_init, inet_twsk_alloc). */
+/* Returns tcp_max_tw_buckets. Linux's default is half the size of its connection hash table,
+ * which has one bucket per 128 KiB of memory, rounded up to a power of two (tcp_init,
+ * inet_twsk_alloc). */
 static uint64_t time_waits_most(const struct world *world, uint32_t machine)
 {
     uint64_t most = parameter_get(world, machine, MACHINE_TCP_MAX_TW_BUCKETS);
@@ -168,7 +171,7 @@ static void deadlines(struct world *world, uint32_t index, unsigned e)
     struct tcp_end *end = &tcp_at(world, index)->ends[e];
     struct tcp_flight *flight = tcp_flight(world, end);
     if (flight != NULL && flight->ack_at_ns != 0 && flight->ack_at_ns <= world->now_ns) {
-        end_clear(end, END_INTERACTIVE); /* the answer takes longer */
+        end_clear(end, END_INTERACTIVE); /* The response did not come in time to carry the ACK. */
         tcp_send_ack(world, index, e);
     }
     if (flight != NULL && flight->transmit_at_ns != 0 && flight->transmit_at_ns <= world->now_ns)

@@ -1,6 +1,6 @@
 /*
- * TCP: the estimate of the round trip, and the deadlines that each segment moves by it.  RFC 6298,
- * Linux tcp_rtt_estimator.
+ * Estimates TCP's round-trip time, and computes the timeouts that depend on it (RFC 6298; Linux
+ * tcp_rtt_estimator).
  */
 #ifndef SIM_NET_TCP_TCP_ESTIMATE_H
 #define SIM_NET_TCP_TCP_ESTIMATE_H
@@ -9,8 +9,8 @@
 
 #define RTO_LEAST_US (uint32_t)(TCP_RTO_LEAST_NS / US_NS)
 
-/* Jacobson's, with Linux's two changes: the variance is never below 200 ms, rises at once and sinks
- * by a quarter once a round trip. */
+/* Jacobson's algorithm with Linux's two changes: the variance is never below 200 ms, and it
+ * rises immediately but moves down by only a quarter of the difference per round trip. */
 HOT void tcp_rtt_sample(struct tcp_end *end, struct tcp_flight *flight, uint64_t rtt_ns)
 {
     uint64_t most_us = UINT32_MAX / 16;
@@ -29,7 +29,7 @@ HOT void tcp_rtt_sample(struct tcp_end *end, struct tcp_flight *flight, uint64_t
     end->srtt = (uint32_t)((int32_t)end->srtt + error);
     int32_t change = (error < 0 ? -error : error) - (int32_t)(end->mdev >> 2);
     if (error < 0 && change > 0)
-        change >>= 3; /* a shorter round trip is no reason to wait longer */
+        change >>= 3; /* A shorter round trip should not lengthen the timeout. */
     end->mdev = (uint32_t)((int32_t)end->mdev + change);
     if (end->mdev > end->mdev_max) {
         end->mdev_max = end->mdev;
@@ -44,7 +44,7 @@ HOT void tcp_rtt_sample(struct tcp_end *end, struct tcp_flight *flight, uint64_t
     end->mdev_max = RTO_LEAST_US;
 }
 
-/* Without the backoff. */
+/* Returns the retransmission timeout without backoff. */
 static inline uint64_t tcp_rto_base(const struct tcp_end *end)
 {
     if (end->srtt == 0)
@@ -59,8 +59,9 @@ static inline void transmit_set(struct tcp_flight *flight, enum tcp_timer_use us
     flight->transmit_at_ns = at_ns;
 }
 
-/* RFC 8985 7.2 as Linux tcp_schedule_loss_probe: two round trips, but not after the time-out that
- * counts from `from_ns`; a single segment may wait for a delayed ACK.  Only without a backoff. */
+/* Schedules a tail loss probe (RFC 8985 7.2; Linux tcp_schedule_loss_probe) after two round
+ * trips, but no later than the retransmission timeout counted from `from_ns`. A single segment
+ * gets extra time for a delayed ACK. Call this only when there is no backoff. */
 static inline void tcp_loss_probe_set(uint64_t now_ns, const struct tcp_end *end,
                                       struct tcp_flight *flight, uint64_t from_ns)
 {

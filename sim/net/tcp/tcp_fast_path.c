@@ -1,10 +1,11 @@
 /*
- * TCP: the short path, for an end at rest: established, nothing lost, all in order.  Like Linux's
- * header prediction (tcp_rcv_established): one guard, then straight code.
+ * TCP's fast path, for an endpoint in a steady state: established, with no loss and no reordering.
+ * Like Linux's header prediction (tcp_rcv_established), it is one guard followed by straight-line
+ * code.
  *
- * It leaves the world as the long path does, byte for byte
- * (tests/unit/sim/net/test_tcp_fast_path.c). A world whose wire has a listener always takes the
- * long path.
+ * It leaves the world in exactly the same state as the slow path
+ * (tests/unit/sim/net/test_tcp_fast_path.c). A world with a packet listener always uses the slow
+ * path.
  */
 #include "sim/net/tcp/tcp_rules.h"
 
@@ -12,8 +13,8 @@
 
 #include "sim/net/wire_inside.h"
 
-/* Nothing is being mended, at this end or at the other.  Then no segment that waits for its ACK was
- * sent twice, and none has a flag. */
+/* Returns whether no loss recovery is in progress at either end. In that case, no unacknowledged
+ * segment has been retransmitted or flagged. */
 static inline bool is_at_rest(const struct world *world, const struct tcp_end *end,
                               const struct tcp_flight *flight)
 {
@@ -26,9 +27,9 @@ static inline bool is_at_rest(const struct world *world, const struct tcp_end *e
             flight->transmit_for <= TIMER_LOSS_PROBE);
 }
 
-/* --- segments leave --------------------------------------------------------------------- */
+/* --- Sending segments ------------------------------------------------------------------------- */
 
-/* A segment with the next `length` bytes, or an ACK alone. */
+/* Sends a segment with the next `length` bytes, or a pure ACK. */
 static inline __attribute__((always_inline)) void segment_leaves(struct world *world,
                                                                  const struct tcp_site *site,
                                                                  struct tcp_flight *flight,
@@ -71,7 +72,7 @@ bool tcp_short_ack(struct world *world, uint32_t index, unsigned e)
     return true;
 }
 
-/* Bytes of the next segment; 0: nothing waits, or it may not go now. */
+/* Returns the size of the next segment, or 0 if there is no data or it cannot be sent now. */
 static inline uint32_t sendable(const struct tcp_end *end, const struct tcp_flight *flight,
                                 uint32_t mss)
 {
@@ -81,7 +82,8 @@ static inline uint32_t sendable(const struct tcp_end *end, const struct tcp_flig
     return may ? length : 0;
 }
 
-/* The long path sets the time-out for each segment; at rest the loss probe always replaces it. */
+/* The slow path sets the retransmission timeout for each segment. In a steady state, the loss
+ * probe always replaces it. */
 bool tcp_short_output(struct world *world, const struct tcp_site *site)
 {
     struct tcp_end *end = site->end;
@@ -107,24 +109,26 @@ bool tcp_short_output(struct world *world, const struct tcp_site *site)
     return true;
 }
 
-/* --- segments come ---------------------------------------------------------------------- */
+/* --- Receiving segments ----------------------------------------------------------------------- */
 
-/* The next in order, with no flag but ACK, which is not older than the last one.  The long path
- * takes it where the sequence numbers wrap. */
+/* Returns whether the segment is next in sequence, has only the ACK flag, and carries an ACK no
+ * older than the last. Sequence number wraparound is left to the slow path. */
 static inline bool is_expected(const struct tcp_end *end, const struct segment *segment)
 {
     return segment->flags == SEGMENT_ACK && segment->sacks == 0 && segment->seq == end->rcv_nxt &&
            end->snd_una != 0 && end->snd_una <= segment->ack && segment->ack <= end->snd_nxt;
 }
 
-/* Its owner reads, hears of data at once, and waits for nothing else. */
+/* Returns whether the socket's owner is reading, can be notified immediately, and is waiting for
+ * nothing else. */
 static inline bool owner_is_ready(const struct world *world, const struct tcp_end *end)
 {
     return (end->flags & (END_QUEUED | END_TOLD_SOON | END_WANTS_WRITE)) == 0 &&
            end_reads(world, end);
 }
 
-/* Neither a cut, nor a card with a limit, nor a machine without power keeps it from the kernel. */
+/* Returns whether the segment reaches the kernel directly, with no partition, rate-limited card
+ * or power cut in the way. */
 static inline bool reaches_kernel(const struct world *world, const struct tcp_site *site,
                                   const struct way *way, const struct segment *segment)
 {
@@ -133,7 +137,7 @@ static inline bool reaches_kernel(const struct world *world, const struct tcp_si
            site->kernel->card.lines == 0;
 }
 
-/* The ACK covers whole segments, at least one. */
+/* The ACK covers one or more whole segments. */
 static void take_ack(struct world *world, struct tcp_end *end, struct tcp_flight *flight,
                      uint32_t ack)
 {
@@ -163,7 +167,7 @@ static void take_ack(struct world *world, struct tcp_end *end, struct tcp_flight
         tcp_cubic_acked(world, end, packets);
 }
 
-/* True: a message has become whole. */
+/* Returns true if the data completes a message. */
 static inline bool take_data(struct world *world, const struct tcp_site *site, uint32_t length)
 {
     struct tcp_end *end = site->end;
@@ -192,7 +196,7 @@ static inline void count_arrival(const struct world *world, const struct tcp_sit
     }
 }
 
-/* tcp_output, where mostly nothing waits. */
+/* Like tcp_output, but optimized for having nothing to send. */
 static inline void output_waiting(struct world *world, const struct tcp_site *site)
 {
     const struct tcp_end *end = site->end;
@@ -219,7 +223,7 @@ bool tcp_short_input(struct world *world, const struct event *event)
         return false;
     bool advances = flight != NULL && segment.ack != end->snd_una;
     if (advances && flight->rack_ns > tcp_sent_at(world, flight, 0)->time_ns)
-        return false; /* a retransmission has overtaken the oldest: RACK decides */
+        return false; /* A retransmission has overtaken the oldest segment, so RACK must decide. */
     count_arrival(world, &site, way, segment.length);
     end->heard_ms = time_ms(world);
     end->probes = 0;
@@ -236,7 +240,7 @@ bool tcp_short_input(struct world *world, const struct event *event)
                      SOCKET_READABLE);
     tcp_flight_settle(world, end);
     site.connection->in_flight--;
-    if (end->state == TCP_CLOSED) /* its owner has reset it */
+    if (end->state == TCP_CLOSED) /* Its owner has reset it. */
         tcp_release(world, index);
     else
         tcp_timers_review(world, index);

@@ -1,25 +1,24 @@
-/*
- * TCP: the small rules that the long path and the short one (tcp_fast_path.c) share.
- */
+/* The small TCP rules that the slow path and the fast path (tcp_fast_path.c) share. */
 #ifndef SIM_NET_TCP_TCP_RULES_H
 #define SIM_NET_TCP_TCP_RULES_H
 
 #include "sim/net/tcp/tcp_inside.h"
 #include "sim/net/way.h"
 
-/* An end with what is around it, looked up once.  Valid until an owner is told of something. */
+/* An endpoint and its context, looked up once. It is valid until a socket's owner is notified of
+ * an event. */
 struct tcp_site {
-    uint32_t index; /* of the connection */
+    uint32_t index; /* the connection's index */
     unsigned e;
     struct connection *connection;
     struct tcp_end *end, *peer;
-    struct way *way; /* to the peer */
+    struct way *way; /* the network path to the peer */
     uint32_t machine;
     struct machine_state *kernel;
     const uint64_t *settings; /* the machine's parameters */
 };
 
-/* As &connection->ends[e], which gcc computes anew at each use. */
+/* Equivalent to &connection->ends[e], which gcc recomputes at every use. */
 static inline struct tcp_end *tcp_end_at(struct connection *connection, unsigned e)
 {
     return e == 0 ? &connection->ends[0] : &connection->ends[1];
@@ -46,14 +45,15 @@ HOT struct tcp_site tcp_site(const struct world *world, uint32_t index, unsigned
     return tcp_site_on(world, index, e, way_at(world, tcp_at(world, index)->ways[e])->from);
 }
 
-/* --- sending ---------------------------------------------------------------------------- */
+/* --- Sending ---------------------------------------------------------------------------------- */
 
 static inline uint32_t way_mss(const struct way *way)
 {
     return way->from == way->to ? TCP_MSS_LOOPBACK_BYTES : TCP_MSS_BYTES;
 }
 
-/* Linux tcp_event_data_sent: data within 40 ms after data is an answer that carries the ACKs. */
+/* Linux tcp_event_data_sent: data sent within 40 ms of receiving data is a response, which can
+ * carry the ACKs. */
 static inline void note_answer(const struct world *world, struct tcp_end *end)
 {
     end->sent_ms = time_ms(world);
@@ -66,7 +66,7 @@ static inline bool window_allows(const struct tcp_end *end, uint32_t length)
     return length == 0 || !seq_before(end->snd_una + end->snd_wnd, end->snd_nxt + length);
 }
 
-/* Linux tcp_nagle_check with Minshall's change: one small segment at a time is on its way. */
+/* Linux tcp_nagle_check with Minshall's variant: only one small segment may be in flight. */
 static inline bool nagle_holds(const struct tcp_end *end, const struct tcp_flight *flight,
                                uint32_t length, uint32_t mss, bool fin)
 {
@@ -74,7 +74,7 @@ static inline bool nagle_holds(const struct tcp_end *end, const struct tcp_fligh
            seq_before(end->snd_una, flight->small_seq);
 }
 
-/* Linux tcp_cwnd_validate: how full cwnd was in this round trip. */
+/* Linux tcp_cwnd_validate: records how much of cwnd was used in this round trip. */
 static inline void note_usage(const struct tcp_end *end, struct tcp_flight *flight)
 {
     bool limited = tcp_in_flight(flight) >= end->cwnd;
@@ -86,7 +86,7 @@ static inline void note_usage(const struct tcp_end *end, struct tcp_flight *flig
     flight->usage_seq = end->snd_nxt;
 }
 
-/* A segment leaves that carries an ACK: what was owed is paid.  `flight` may be NULL. */
+/* Clears the pending ACK when a segment that carries it is sent. `flight` may be NULL. */
 static inline void tcp_ack_paid(struct tcp_end *end, struct tcp_flight *flight)
 {
     end->rcv_acked = end->rcv_nxt;
@@ -105,16 +105,17 @@ static inline bool window_is_used(const struct tcp_end *end, const struct tcp_fl
            (end->cwnd < end->ssthresh && end->cwnd < 2 * flight->packets_most);
 }
 
-/* May silence have changed cwnd?  Not where it never grew (tcp_idle_restart). */
+/* Returns whether an idle period may have changed cwnd, which it cannot if cwnd never grew
+ * (tcp_idle_restart). */
 static inline bool may_restart(const struct world *world, const struct tcp_end *end)
 {
     return (end->cwnd > TCP_INITIAL_WINDOW || end->ssthresh < end->cwnd || end->cubic != 0) &&
            since_ns(world, end->sent_ms) > TCP_RTO_LEAST_NS;
 }
 
-/* --- the window ------------------------------------------------------------------------- */
+/* --- The receive window ----------------------------------------------------------------------- */
 
-/* Does the process take bytes as they come? */
+/* Returns whether the process reads data as it arrives. */
 static inline bool end_reads(const struct world *world, const struct tcp_end *end)
 {
     const struct socket_owner *owner = tcp_owner_find(world, end->component);
@@ -122,10 +123,10 @@ static inline bool end_reads(const struct world *world, const struct tcp_end *en
            (owner == NULL || owner->paused == 0);
 }
 
-/* The buffer grows past what a socket begins with only as the program reads: to twice what comes in
- * a round trip and 16 segments (Linux tcp_rcv_space_adjust).  What comes is what the peer has on
- * its way, so that a bulk transfer never waits for it, and a chat leaves it small (TRUTH
- * ws.slow.kernel-buffers). */
+/* Returns the receive buffer size. It grows beyond its initial size only while the program
+ * reads, up to twice the data per round trip plus 16 segments (Linux tcp_rcv_space_adjust). The
+ * peer's cwnd serves as the data per round trip, so a bulk transfer never waits for the buffer
+ * and a chat leaves it small (TRUTH ws.slow.kernel-buffers). */
 static inline uint32_t receive_room(const struct world *world, const struct tcp_site *site)
 {
     const struct tcp_end *end = site->end;
@@ -137,7 +138,7 @@ static inline uint32_t receive_room(const struct world *world, const struct tcp_
     return (uint32_t)(room < most ? room : most);
 }
 
-/* The window for a segment that leaves now; never takes back what was offered. */
+/* Returns the window to advertise now. It never shrinks a window that was already offered. */
 static inline uint32_t tcp_window_select(const struct world *world, const struct tcp_site *site)
 {
     const struct tcp_end *end = site->end;
@@ -145,16 +146,16 @@ static inline uint32_t tcp_window_select(const struct world *world, const struct
     uint32_t unread = end->rcv_nxt - end->rcv_read;
     uint32_t window = unread < room ? room - unread : 0;
     if (window < end->receive_mss || window < room / 16)
-        window = 0; /* no silly window: RFC 9293 3.8.6.2.2 */
+        window = 0; /* Avoid silly window syndrome (RFC 9293 3.8.6.2.2). */
     uint32_t offered = end->rcv_acked + end->rcv_wnd - end->rcv_nxt;
     if ((int32_t)offered > 0 && window < offered)
         window = offered;
     return window;
 }
 
-/* --- receiving -------------------------------------------------------------------------- */
+/* --- Receiving -------------------------------------------------------------------------------- */
 
-/* Linux tcp_incr_quickack: half of what the window holds, at most 16. */
+/* Linux tcp_incr_quickack: half the segments that fit in the window, and at most 16. */
 static inline void quick_acks(struct tcp_end *end)
 {
     uint32_t quick = end->rcv_wnd / (2u * end->receive_mss);
@@ -163,7 +164,7 @@ static inline void quick_acks(struct tcp_end *end)
         end->quick_acks = (uint8_t)quick;
 }
 
-/* Linux tcp_event_data_recv: the first data, and data after a long silence, is acknowledged
+/* Linux tcp_event_data_recv: the first data, and data after a long idle period, is acknowledged
  * quickly. */
 static inline void note_data(const struct world *world, struct tcp_end *end, uint32_t length)
 {
@@ -177,7 +178,7 @@ static inline void note_data(const struct world *world, struct tcp_end *end, uin
             (uint16_t)(length < TCP_MSS_LOOPBACK_BYTES ? length : TCP_MSS_LOOPBACK_BYTES);
 }
 
-/* Which messages of the other end are whole by now; how many more. */
+/* Marks the peer's messages that have now arrived completely, and returns how many are new. */
 static inline uint32_t messages_become_whole(const struct world *world, struct tcp_flight *writer,
                                              uint32_t rcv_nxt)
 {
@@ -192,7 +193,8 @@ static inline uint32_t messages_become_whole(const struct world *world, struct t
     return writer->whole - before;
 }
 
-/* At once: in quick mode, after more than one full segment, and where nothing can carry it. */
+/* An ACK is sent immediately in quick-ACK mode, after more than one full segment, and when no
+ * data could carry it. */
 static inline bool ack_is_due(const struct tcp_end *end)
 {
     if (end_is(end, END_ACK_NOW) || (end->quick_acks > 0 && !end_is(end, END_INTERACTIVE)))
@@ -202,8 +204,9 @@ static inline bool ack_is_due(const struct tcp_end *end)
     return end->rcv_nxt - end->rcv_acked > end->receive_mss;
 }
 
-/* Where no data ever came the delay is none, which a timer of ticks makes the next tick (Linux
- * tcp_send_delayed_ack with ato 0): a program that answers a FIN sooner saves the ACK. */
+/* If no data has ever arrived, the delay is 0, which a tick-based timer rounds up to the next
+ * tick (Linux tcp_send_delayed_ack with ato 0). A program that responds to a FIN before then
+ * saves the separate ACK. */
 static inline uint64_t ack_at(const struct world *world, const struct tcp_end *end)
 {
     if (end_is(end, END_DATA))
@@ -225,14 +228,14 @@ static inline void tcp_ack_or_delay(struct world *world, uint32_t index, unsigne
         flight->ack_at_ns = ack_at(world, end);
 }
 
-/* Whose socket function hears of the end. */
+/* Returns the kind whose socket callback receives this endpoint's events. */
 static inline const struct kind *tcp_owner_kind(const struct world *world,
                                                 const struct connection *connection, unsigned e)
 {
     if (is_exporter(connection, e))
         return catalog[KIND_MONITOR];
     unsigned kind = component_at(world, connection->ends[e].component)->kind;
-    /* A machine's own sockets are its kubelet's: sim/probe. */
+    /* A machine's own sockets belong to its kubelet (sim/probe). */
     return catalog[kind == KIND_MACHINE && catalog[KIND_WORLD] != NULL ? KIND_WORLD : kind];
 }
 

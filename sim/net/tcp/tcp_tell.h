@@ -1,4 +1,4 @@
-/* The sockets of a machine, for its tools. */
+/* Lists a machine's TCP sockets and counters, for shell tools such as `ss` and `nstat`. */
 #ifndef SIM_NET_TCP_TCP_TELL_H
 #define SIM_NET_TCP_TCP_TELL_H
 
@@ -17,20 +17,22 @@ enum ss_column {
 
 struct ss_row {
     char words[SS_COLUMNS][24];
-    uint32_t owner; /* a component */
+    uint32_t owner; /* component ID */
 };
 
-/* `filter`: a state as `ss state NAME` takes it, or NULL. */
+/* tcp_each_socket calls this for each socket. Its `filter` is a state name as in `ss state
+ * NAME`, or NULL. */
 typedef void row_taker(void *user, const struct ss_row *row);
 void tcp_each_socket(const struct world *world, uint32_t machine, const char *filter,
                      row_taker *take, void *user);
 
-/* What `ss -s` and `nstat` say. */
+/* These append the output of `ss -s` and `nstat`. */
 void tcp_ss_summary_add(const struct world *world, uint32_t machine, uint64_t listeners,
                         struct text *text);
 void tcp_nstat_add(const struct world *world, uint32_t machine, struct text *text);
 
 bool tcp_listens_at(const struct world *world, uint32_t component, uint64_t port);
-bool tcp_accept_queue_is_full(const struct world *world, uint32_t component); /* of who listens */
+/* for a listening component */
+bool tcp_accept_queue_is_full(const struct world *world, uint32_t component);
 
 #endif

@@ -16,14 +16,15 @@
 
 /* A row of network_state.virtual_ip_rows, at the index of its connection. */
 struct virtual_ip_row {
-    handle connection; /* The row is void unless this is the current handle. */
+    handle connection; /* The row is invalid unless this is the current handle. */
     uint32_t address;
     uint32_t address_order; /* This detects that the owner of the address was removed. */
     uint32_t forgotten;     /* 1: a firewall drops the segments between the two ends. */
     uint32_t unused;
 };
 
-/* A segment on a way that is not its connection's.  It does not keep the connection alive. */
+/* A segment on a network path other than its connection's. It does not keep the connection
+ * alive. */
 struct diverted_segment {
     uint32_t connection, generation;
     uint32_t way, epoch;
@@ -131,7 +132,7 @@ bool virtual_ip_redirect_syn(struct world *world, uint32_t index)
     struct connection *connection = tcp_at(world, index);
     assert(connection->ends[0].state == TCP_SYN_SENT);
     uint32_t holder = virtual_ip_find_new_holder(world, index);
-    /* The timer holds one count.  A segment in flight still needs the old ways. */
+    /* The timer holds one reference. A segment in flight still needs the old network paths. */
     if (holder == 0 || connection->in_flight > 1)
         return true;
     uint32_t here = end_machine(world, index, 0), there = component_at(world, holder)->machine;

@@ -1,4 +1,4 @@
-/* What the rest of TCP calls for connections to a virtual IP that has moved. */
+/* The hooks that the rest of TCP calls for connections to a virtual IP that has moved. */
 #ifndef SIM_NET_TCP_TCP_VIRTUAL_IP_H
 #define SIM_NET_TCP_TCP_VIRTUAL_IP_H
 

@@ -1,9 +1,9 @@
 /*
- * The cluster bus: a link from each node to each other one, and the messages on it.
+ * The cluster bus: a link from each node to every other node, and the messages sent on it.
  *
- * A node asks on the link that it opened; answers come on the same one.  Each message says who the
- * sender is and what it serves, and a PING or PONG besides how a few other nodes are (gossip).
- * clusterBuildMessageHdr, clusterSendPing of Redis 7.0.
+ * A node sends requests on the link that it opened, and receives the replies on the same link.
+ * Every message identifies the sender and its slots. A PING or PONG also carries gossip about a few
+ * other nodes. This follows clusterBuildMessageHdr and clusterSendPing of Redis 7.0.
  */
 #include "sim/net/connector.h"
 #include "sim/net/payload.h"
@@ -11,7 +11,7 @@
 #include "sim/net/protocol.h"
 #include "sim/redis/store_state.h"
 
-#define HEAD_BYTES     2256u /* clusterMsg without its data */
+#define HEAD_BYTES     2256u /* The size of clusterMsg without its data. */
 #define GOSSIP_BYTES   104u
 #define UPDATE_BYTES   2096u
 #define NAME_HEX_BYTES 40u
@@ -22,7 +22,7 @@ bool bus_is_message(const struct message *message)
     return message->type >= BUS_PING && message->type < BUS_END;
 }
 
-/* --- links ------------------------------------------------------------------------------------ */
+/* --- Links ------------------------------------------------------------------------------------ */
 
 void bus_connect(struct world *world, uint32_t id, uint32_t row)
 {
@@ -35,7 +35,7 @@ void bus_connect(struct world *world, uint32_t id, uint32_t row)
     if (node->link != 0)
         tcp_set_cookie(world, node->link, id, COOKIE_BUS);
     else if (node->ping_sent == 0)
-        node->ping_sent = node->linked; /* the ping timeout starts without a link */
+        node->ping_sent = node->linked; /* Start the ping timeout even without a link. */
 }
 
 void bus_drop(struct world *world, uint32_t id, uint32_t row)
@@ -49,7 +49,7 @@ void bus_drop(struct world *world, uint32_t id, uint32_t row)
     tcp_close(world, link, id);
 }
 
-/* --- what is said ----------------------------------------------------------------------------- */
+/* --- Sending messages ------------------------------------------------------------------------- */
 
 static struct bus_head *head_write(struct world *world, uint32_t id, struct message *message,
                                    enum bus_type type, uint32_t rows)
@@ -85,7 +85,7 @@ static bool may_gossip(const struct cluster_node *node, uint64_t number)
            node->gossip != number;
 }
 
-/* Random nodes (a tenth, at least 3), and every node in PFAIL. */
+/* Chooses random nodes (a tenth of the cluster, but at least 3) and every node in PFAIL. */
 static uint32_t gossip_choose(struct world *world, struct cluster *cluster, uint32_t *rows,
                               uint32_t most)
 {
@@ -221,7 +221,7 @@ void bus_say_update(struct world *world, uint32_t id, uint32_t to, uint32_t abou
     tcp_send(world, link, id, &message);
 }
 
-/* --- sockets ---------------------------------------------------------------------------------- */
+/* --- Socket events ---------------------------------------------------------------------------- */
 
 static uint32_t row_of_link(const struct world *world, const struct cluster *cluster,
                             uint32_t connection)
@@ -232,7 +232,7 @@ static uint32_t row_of_link(const struct world *world, const struct cluster *clu
     return 0;
 }
 
-/* Sends a PING at once.  An older unanswered PING keeps its time. */
+/* Sends a PING immediately. If an older PING is unanswered, its send time is kept. */
 static void bus_connected(struct world *world, uint32_t id, uint32_t row)
 {
     struct cluster_node *node = node_at(world, cluster_of(world, id), row);
@@ -242,8 +242,8 @@ static void bus_connected(struct world *world, uint32_t id, uint32_t row)
         node->ping_sent = before;
 }
 
-/* A node that refuses a connection is silent since then, as when connect(2) fails at once
- * (createClusterLink): TRUTH redis.cluster-failover.*. */
+/* A node that refuses the connection counts as unresponsive from the time of the attempt, as
+ * when connect(2) fails immediately (createClusterLink). TRUTH redis.cluster-failover.*. */
 static void link_gone(struct cluster_node *node, bool refused)
 {
     node->link = 0;
@@ -274,7 +274,7 @@ void bus_socket(struct world *world, uint32_t id, uint32_t connection, enum sock
     }
 }
 
-/* --- for people ------------------------------------------------------------------------------- */
+/* --- Describing messages to the user ---------------------------------------------------------- */
 
 static void spell(struct spelling *to, const struct message *message, const char *wire)
 {

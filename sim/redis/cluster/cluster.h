@@ -1,7 +1,7 @@
 /*
- * Redis Cluster: what a node knows of itself and the others, and what its files call of each other.
+ * Internal interface of Redis Cluster, including a node's knowledge of itself and the other nodes.
  *
- * Rules and periods are those of cluster.c of Redis 7.0; times are milliseconds of the node's
+ * The rules and intervals follow cluster.c of Redis 7.0. Times are in milliseconds on the node's
  * clock.
  */
 #ifndef SIM_REDIS_CLUSTER_CLUSTER_H
@@ -14,91 +14,95 @@
 
 #define BUS_PORT   16379u
 #define SLOT_WORDS (SLOTS / 64)
-/* As many nodes as Redis Cluster is made for. */
+/* The maximum number of nodes that Redis Cluster is designed for. */
 #define CLUSTER_NODES_MOST 1000u
 
-/* The messages of the bus. */
+/* Cluster bus message types. */
 enum bus_type {
     BUS_PING = PROTOCOL_OF(KIND_STORE) << PROTOCOL_SHIFT,
     BUS_PONG,
-    BUS_FAIL,         /* a majority finds a node down */
-    BUS_AUTH_REQUEST, /* a replica wants to be elected */
-    BUS_AUTH_ACK,     /* a master's vote */
-    BUS_UPDATE,       /* the receiver claims slots that another node owns now */
-    BUS_MFSTART,      /* a replica starts a manual failover: the master pauses writes */
-    BUS_PUBLISH,      /* the payload is a message of a chat (sim/net/bus_message.h) */
+    BUS_FAIL,         /* A majority considers a node to be down. */
+    BUS_AUTH_REQUEST, /* A replica requests votes. */
+    BUS_AUTH_ACK,     /* A master's vote. */
+    BUS_UPDATE,       /* The receiver claims slots that another node owns now. */
+    BUS_MFSTART,      /* A replica starts a manual failover, so the master pauses writes. */
+    BUS_PUBLISH,      /* The payload is a published message (sim/net/bus_message.h). */
     BUS_END
 };
 
 enum node_flag {
     NODE_MASTER = 1,
     NODE_REPLICA = 2,
-    NODE_PFAIL = 4, /* this node gets no answer from it */
-    NODE_FAIL = 8,  /* most masters get none */
+    NODE_PFAIL = 4, /* This node gets no reply from it. */
+    NODE_FAIL = 8,  /* A majority of masters gets no reply from it. */
     NODE_HAD_REPLICAS = 256,
     NODE_NO_FAILOVER = 512
 };
 
-/* What this node knows about a node.  Row = index + 1; row 1 is this node. */
+/* What this node knows about a node. A node's row is its index plus 1, and row 1 is this node. */
 struct cluster_node {
-    uint64_t name;               /* its ID */
-    uint32_t component, machine; /* its address */
+    uint64_t name;               /* The node ID. */
+    uint32_t component, machine; /* The node's address. */
     uint32_t flags;              /* enum node_flag */
-    uint32_t of;                 /* row of its master; 0 none */
-    uint32_t slots;              /* how many it serves */
-    uint32_t link;               /* connection that this node opened */
+    uint32_t of;                 /* The row of its master, or 0. */
+    uint32_t slots;              /* The number of slots that it serves. */
+    uint32_t link;               /* The connection that this node opened to it. */
     uint64_t config_epoch, offset;
     uint64_t ping_sent, pong_received, data_received;
-    uint64_t linked, failed, voted, orphaned; /* when */
-    /* hash of its last slot bitmap that matched `owner` */
+    uint64_t linked, failed, voted, orphaned; /* The time of the last event of each kind. */
+    /* The hash of its last slot bitmap that matched `owner`, and the `version` at that time. */
     uint64_t claim, claim_version;
-    uint64_t gossip; /* the last message that told of it */
+    uint64_t gossip; /* The last outgoing message that included it in the gossip. */
 };
 
-/* A master says that a node is down. */
+/* A master's report that a node is down. */
 struct cluster_report {
     uint32_t about, by;
     uint64_t time;
 };
 
-/* What is to be done before the loop sleeps. */
+/* Work to do before the event loop sleeps. */
 enum cluster_todo { TODO_STATE = 1, TODO_ELECTION = 2, TODO_MANUAL = 4 };
 
 struct cluster_election {
-    uint64_t time;  /* when it begins */
-    uint64_t epoch; /* in which it asked for votes; 0: not yet */
+    uint64_t time;  /* When the election starts. */
+    uint64_t epoch; /* The epoch in which votes were requested, or 0 before that. */
     uint32_t votes, rank;
 };
 
 struct cluster_manual {
-    uint64_t end;    /* 0: none */
-    uint64_t offset; /* of the master that stands still; UINT64_MAX: it did not say yet */
+    uint64_t end; /* The deadline, or 0 if no manual failover is running. */
+    /* The paused master's replication offset, or UINT64_MAX until it has been received. */
+    uint64_t offset;
     uint32_t ready;
-    uint32_t replica; /* on the master: row of the replica that takes over */
+    uint32_t replica; /* On the master, the row of the replica that is being promoted. */
 };
 
 struct cluster {
     struct vector nodes;   /* struct cluster_node */
     struct vector reports; /* struct cluster_report */
     uint64_t epoch, vote_epoch;
-    uint32_t ok;              /* cluster_state */
-    uint32_t size;            /* masters with slots */
-    uint32_t todo;            /* enum cluster_todo */
-    uint32_t read_only;       /* READONLY was told */
-    uint64_t first, minority; /* first state check; last time in a minority */
-    uint64_t started_ns;      /* of its process */
+    uint32_t ok;        /* cluster_state */
+    uint32_t size;      /* The number of masters with slots. */
+    uint32_t todo;      /* enum cluster_todo */
+    uint32_t read_only; /* READONLY was sent through `tell`. */
+    /* The time of the first state check, and when the node was last in a minority. */
+    uint64_t first, minority;
+    uint64_t started_ns; /* When the process started. */
     uint64_t loops, messages;
-    uint64_t commands, per_second; /* at the last full second, and in it */
+    /* The command count at the last full second, and the commands during that second. */
+    uint64_t commands, per_second;
     struct cluster_election election;
     struct cluster_manual manual;
     struct stream draws;
-    uint64_t version; /* counts changes of `owner` */
+    uint64_t version; /* Counts the changes to `owner`. */
     uint64_t claimed_version, claim;
-    uint64_t claimed[SLOT_WORDS]; /* slots of it, or of its master: what its messages say */
-    uint16_t owner[SLOTS];        /* row; 0 nobody */
+    /* The slots of this node or its master, as sent in its messages. */
+    uint64_t claimed[SLOT_WORDS];
+    uint16_t owner[SLOTS]; /* The row of each slot's owner, or 0. */
 };
 
-/* NULL: it is no node of a cluster. */
+/* Returns NULL if the server is not a cluster node. */
 struct cluster *cluster_of(const struct world *world, uint32_t id);
 static inline struct cluster_node *node_at(const struct world *world, const struct cluster *cluster,
                                            uint32_t row)
@@ -123,54 +127,55 @@ static inline uint64_t cluster_ms(const struct world *world)
 uint64_t cluster_timeout(const struct world *world, uint32_t id); /* cluster-node-timeout, ms */
 
 /* --- nodes.c: nodes.conf ---------------------------------------------------------------------- */
-void cluster_start(struct world *world, uint32_t id); /* its process begins, and reads it */
-void cluster_end(struct world *world, uint32_t id);   /* and is gone */
+void cluster_start(struct world *world, uint32_t id); /* Loads the state when the process starts. */
+void cluster_end(struct world *world, uint32_t id);   /* Called when the process has exited. */
 void cluster_release(struct world *world, uint32_t id);
 uint32_t cluster_find(const struct world *world, const struct cluster *cluster, uint64_t name);
 uint32_t cluster_add(struct world *world, struct cluster *cluster, uint64_t name,
                      uint32_t component, unsigned flags);
-/* CLUSTER RESET: it knows itself and no slots. */
+/* Implements CLUSTER RESET, after which the node knows only itself and has no slots. */
 void cluster_reset(struct world *world, uint32_t id);
 
-/* --- create.c: what redis-cli --cluster create does ------------------------------------------- */
+/* --- create.c: the equivalent of redis-cli --cluster create ----------------------------------- */
 struct cluster_plan {
     const uint32_t
-        *nodes; /* components, the masters first; replica i copies master i modulo masters */
+        *nodes; /* Components, masters first. Replica i replicates master i modulo master_count. */
     unsigned master_count, count;
 };
 bool cluster_create(struct world *world, const struct cluster_plan *plan, struct error *error);
 
-/* --- slots.c: who serves what, and whether the cluster works ---------------------------------- */
+/* --- slots.c: slot ownership and cluster state ------------------------------------------------ */
 void slot_give(struct world *world, struct cluster *cluster, uint32_t slot, uint32_t row);
-/* Slots as a message has them: a bit each. */
+/* Tests a slot in a message's slot bitmap. */
 static inline bool slot_in(const uint64_t *slots, uint32_t slot)
 {
     return (slots[slot / 64] >> slot % 64 & 1) != 0;
 }
 void slots_write(const struct cluster *cluster, uint32_t row, uint64_t slots[SLOT_WORDS]);
-/* What a node says it serves, under this epoch. */
+/* Processes a node's claim to serve these slots in this epoch. */
 void slots_claimed(struct world *world, uint32_t id, uint32_t by, uint64_t epoch,
                    const uint64_t *slots);
-/* The slots that this node's messages name, and a number that stands for them. */
+/* Returns the slot bitmap for this node's messages, and updates its hash in `claim`. */
 const uint64_t *slots_of_messages(struct world *world, struct cluster *cluster);
 bool slots_fit(struct world *world, struct cluster *cluster, uint32_t row, uint64_t claim,
                const uint64_t *slots);
 void cluster_update_state(struct world *world, uint32_t id);
-/* The row's slots as ranges, in order: calls `take` for each. */
+/* Calls `take` for each range of slots with the same owner, in order. */
 void slots_each(const struct cluster *cluster,
                 void (*take)(void *user, uint32_t first, uint32_t last, uint32_t row), void *user);
 
 /* --- bus.c: links and their messages ---------------------------------------------------------- */
-struct bus_head { /* of every message */
+struct bus_head { /* The header of every message. */
     uint64_t name, master;
     uint64_t epoch, config_epoch, offset;
     uint64_t claim;
     uint32_t component, flags;
-    uint32_t paused; /* a master that stands still for a manual failover */
-    uint32_t forced; /* AUTH_REQUEST: its master may be well */
-    uint32_t rows;   /* struct bus_gossip behind it */
+    uint32_t paused; /* The sender is a master that has paused for a manual failover. */
+    uint32_t forced; /* For AUTH_REQUEST: vote even if the sender's master is healthy. */
+    uint32_t rows;   /* The number of struct bus_gossip entries that follow. */
     uint32_t unused;
-    uint64_t about, about_epoch; /* FAIL and UPDATE: a node, and what it serves */
+    /* For FAIL and UPDATE, the node concerned. UPDATE also has its config epoch. */
+    uint64_t about, about_epoch;
     uint64_t slots[SLOT_WORDS];
 };
 struct bus_gossip {
@@ -178,18 +183,18 @@ struct bus_gossip {
     uint32_t component, flags;
 };
 void bus_connect(struct world *world, uint32_t id, uint32_t row);
-void bus_drop(struct world *world, uint32_t id, uint32_t row); /* closes its link */
+void bus_drop(struct world *world, uint32_t id, uint32_t row); /* Closes the link to the node. */
 void bus_ping(struct world *world, uint32_t id, uint32_t row);
 void bus_pong(struct world *world, uint32_t id, uint32_t connection);
-/* A PONG to all, or to the replicas of its own master. */
+/* Sends a PONG to all nodes or, with `siblings`, only to replicas of this node or its master. */
 void bus_broadcast_pong(struct world *world, uint32_t id, bool siblings);
 void bus_say(struct world *world, uint32_t id, uint32_t row, enum bus_type type);
 void bus_say_fail(struct world *world, uint32_t id, uint32_t about);
 void bus_say_update(struct world *world, uint32_t id, uint32_t to, uint32_t about);
 void bus_ask_votes(struct world *world, uint32_t id);
-/* To every other node, whether somebody listens there or not. */
+/* Sends a published message to the other nodes, whether or not they have subscribers. */
 void bus_publish(struct world *world, uint32_t id, ref post, uint32_t bytes);
-/* What its sockets tell; READABLE is the loop's. */
+/* Handles socket events other than SOCKET_READABLE, which the event loop handles. */
 void bus_socket(struct world *world, uint32_t id, uint32_t connection, enum socket_event what);
 bool bus_is_message(const struct message *message);
 extern const struct protocol cluster_protocol;
@@ -198,35 +203,36 @@ extern const struct protocol cluster_protocol;
  */
 void bus_hear(struct world *world, uint32_t id, uint32_t connection, const struct message *message);
 
-/* --- failure_detection.c: who is down
- * ---------------------------------------------------------------------- */
+/* --- failure_detection.c: failure reports ----------------------------------------------------- */
 void report_add(struct world *world, uint32_t id, uint32_t about, uint32_t by);
 void report_forget(struct world *world, uint32_t id, uint32_t about, uint32_t by);
 uint32_t report_count(struct world *world, uint32_t id, uint32_t about);
 void fail_if_most_agree(struct world *world, uint32_t id, uint32_t about);
 void fail_set(struct world *world, uint32_t id, uint32_t about);
-void fail_clear(struct world *world, uint32_t id, uint32_t about); /* it answers again */
+/* Called when a failed node replies again. */
+void fail_clear(struct world *world, uint32_t id, uint32_t about);
 
 /* --- election.c ------------------------------------------------------------------------------- */
 void election_step(struct world *world, uint32_t id);
 void election_vote(struct world *world, uint32_t id, uint32_t by, const struct bus_head *request);
 void election_counted(struct world *world, uint32_t id, uint32_t by, uint64_t epoch);
-void cluster_set_master(struct world *world, uint32_t id, uint32_t row); /* it copies this one */
+/* Makes this node a replica of `row`. */
+void cluster_set_master(struct world *world, uint32_t id, uint32_t row);
 void cluster_node_is_master(struct cluster *cluster, struct cluster_node *node, bool self);
-/* This replica becomes a master, takes its master's slots and tells all others. */
+/* Promotes this replica, which takes its master's slots and notifies all other nodes. */
 void cluster_replace_master(struct world *world, uint32_t id);
-/* A configEpoch above all that this node knows. */
+/* Takes a configEpoch higher than any that this node knows. */
 void cluster_take_epoch(struct world *world, uint32_t id);
 
 /* --- manual_failover.c: CLUSTER FAILOVER
  * --------------------------------------------------------------- */
 enum manual_way {
-    MANUAL_AGREED,  /* the master stops its writes first */
-    MANUAL_FORCE,   /* without the master, with the votes of most masters */
-    MANUAL_TAKEOVER /* without anybody */
+    MANUAL_AGREED,  /* The master pauses its writes first. */
+    MANUAL_FORCE,   /* Skips the master, but needs the votes of a majority of masters. */
+    MANUAL_TAKEOVER /* Needs neither the master nor any votes. */
 };
 bool manual_begin(struct world *world, uint32_t id, enum manual_way way, struct text *why);
-void manual_asked(struct world *world, uint32_t id, uint32_t by); /* to a master */
+void manual_asked(struct world *world, uint32_t id, uint32_t by); /* Handles MFSTART on a master. */
 void manual_offset(struct world *world, uint32_t id, uint64_t offset);
 void manual_step(struct world *world, uint32_t id);
 void manual_end(struct world *world, uint32_t id);
@@ -236,25 +242,27 @@ bool cluster_pauses_writes(const struct world *world, uint32_t id);
 void cluster_cron(struct world *world, uint32_t id);
 void cluster_before_sleep(struct world *world, uint32_t id);
 
-/* --- query.c: may this node answer? ----------------------------------------------------------- */
-/* RESP_OK, or RESP_MOVED (*to: the component), RESP_CLUSTERDOWN, RESP_UNSERVED. */
+/* --- query.c: slot checks for requests -------------------------------------------------------- */
+/* Returns RESP_OK, RESP_MOVED (with the owner's component in *to), RESP_CLUSTERDOWN or
+ * RESP_UNSERVED. */
 enum resp_type cluster_refuses(const struct world *world, uint32_t id, uint32_t slot, bool reads,
                                bool read_only, uint32_t *to);
-/* CLUSTER SLOTS: the answer, with its ranges. */
+/* Builds the CLUSTER SLOTS reply with its slot ranges. */
 struct message cluster_slots_answer(struct world *world, uint32_t id, bool of_replicas);
 
 /* --- cluster_command.c: CLUSTER ...
  * ---------------------------------------------------------------------- */
 struct query;
-/* NULL: it is in none, and the answer says so. */
+/* Returns the server's cluster state. If cluster support is disabled, replies with an error and
+ * returns NULL. */
 const struct cluster *cluster_asked(struct query *query);
 
 /* --- redirect.c ------------------------------------------------------------------------------ */
-/* Another node has the command's keys, or nobody answers for them: the answer says so. */
+/* Returns true, and replies with an error, if this node cannot serve the command's keys. */
 bool cluster_query_elsewhere(struct query *query);
-/* The slot of all its keys, or of those that EXEC runs. */
+/* cluster_query_slot returns the slot of the command's keys, or of the commands that EXEC runs. */
 #define SLOT_OF_NO_KEY UINT32_MAX
-#define SLOTS_OF_KEYS  (UINT32_MAX - 1) /* they have several */
+#define SLOTS_OF_KEYS  (UINT32_MAX - 1) /* The keys are in different slots. */
 uint32_t cluster_query_slot(const struct query *query);
 
 /* --- counts.c --------------------------------------------------------------------------------- */
@@ -262,7 +270,7 @@ uint32_t cluster_query_slot(const struct query *query);
 struct slot_counts {
     uint32_t ok, pfail, fail;
 };
-/* ns since which a node of the cluster owes this one an answer: of several the longest. */
+/* Returns the age in ns of this node's oldest unanswered PING. */
 uint64_t cluster_silence(const struct world *world, const struct cluster *cluster);
 struct slot_counts slots_count(const struct world *world, const struct cluster *cluster);
 

@@ -1,6 +1,4 @@
-/*
- * CLUSTER, READONLY and READWRITE (cluster.c of Redis 7.0.15).
- */
+/* Implements CLUSTER, READONLY and READWRITE (cluster.c of Redis 7.0.15). */
 #include "sim/net/payload.h"
 #include "sim/redis/commands/query.h"
 
@@ -35,10 +33,10 @@ static void flags_add(struct text *text, const struct cluster_node *node, bool s
     text_add(text, self ? "myself," : "");
     for (unsigned i = 0; i < sizeof rows / sizeof rows[0]; i++)
         text_add(text, node_is(node, rows[i].flag) ? rows[i].word : "");
-    text->at[--text->used] = '\0'; /* the last comma */
+    text->at[--text->used] = '\0'; /* Remove the last comma. */
 }
 
-/* By the date of the world, as LASTSAVE; 0: none is under way. */
+/* Appends a time based on the simulation's date, as LASTSAVE does. A time of 0 stays 0. */
 static void time_add(struct text *text, const struct query *query, uint64_t time)
 {
     text_add_char(text, ' ');
@@ -81,7 +79,7 @@ static void node_add(const struct query *query, const struct cluster *cluster, u
     text_add_char(text, '\n');
 }
 
-/* Slots that lie apart make long lines. */
+/* Scattered slots make long lines. */
 #define NODE_BYTES 65536u
 
 void redis_cluster_nodes(struct query *query)
@@ -128,7 +126,7 @@ void redis_cluster_info(struct query *query)
     reply_verbatim_end(query->reply, begun);
 }
 
-/* --- changes ---------------------------------------------------------------------------------- */
+/* --- Commands that change state --------------------------------------------------------------- */
 
 void redis_cluster_failover(struct query *query)
 {
@@ -172,8 +170,8 @@ void redis_cluster_myid(struct query *query)
     reply_words(query->reply, name);
 }
 
-/* READONLY and READWRITE: of a connection; of `tell`, whose connections last one command, of the
- * node. */
+/* READONLY and READWRITE normally apply to the connection. With `tell`, whose connections last
+ * for one command, they apply to the node. */
 void redis_readonly(struct query *query)
 {
     struct cluster *cluster = cluster_of(query->world, query->id);

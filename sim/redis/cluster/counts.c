@@ -1,4 +1,7 @@
-/* Slots by how their node is, as one node sees it. */
+/*
+ * Summarizes one node's view of the cluster: slot counts by the owner's state, and the oldest
+ * unanswered PING.
+ */
 #include "sim/redis/store_state.h"
 
 struct slot_counts slots_count(const struct world *world, const struct cluster *cluster)

@@ -1,6 +1,6 @@
 /*
- * What redis-cli --cluster create leaves behind: each node knows all others, the slots are split
- * evenly, and the replicas copy their masters.
+ * Sets up the state that redis-cli --cluster create produces: every node knows all others, the
+ * slots are split evenly, and the replicas follow their masters.
  */
 #include "sim/redis/store_state.h"
 
@@ -78,7 +78,8 @@ bool cluster_create(struct world *world, const struct cluster_plan *plan, struct
     for (unsigned i = 0; i < plan->count; i++) {
         uint32_t id = plan->nodes[i];
         struct cluster *cluster = cluster_of(world, id);
-        cluster->first = 1; /* redis-cli waits until all have joined */
+        /* Skip the startup delay, because redis-cli waits until all nodes have joined. */
+        cluster->first = 1;
         cluster_update_state(world, id);
         if (i >= plan->master_count)
             repl_order(world, id, plan->nodes[(i - plan->master_count) % plan->master_count], true);

@@ -1,5 +1,6 @@
 /*
- * Ten times a second: links, pings, who does not answer (clusterCron of Redis 7.0).
+ * The cluster's periodic work, which runs ten times per second to open links, send pings and detect
+ * unresponsive nodes (clusterCron of Redis 7.0).
  */
 #include "sim/redis/store_state.h"
 
@@ -7,7 +8,7 @@
 #define DRAWN_FOR_PING  5u
 #define ORPHANED_FOR_MS 5000u
 
-/* One a second: of five drawn nodes the one that was silent longest. */
+/* Once per second, samples five nodes and pings the one whose last PONG is the oldest. */
 static void ping_drawn(struct world *world, uint32_t id)
 {
     struct cluster *cluster = cluster_of(world, id);
@@ -24,7 +25,7 @@ static void ping_drawn(struct world *world, uint32_t id)
         bus_ping(world, id, oldest);
 }
 
-/* True: it is down now, and was not. */
+/* Returns true if the node has just been marked PFAIL. */
 static bool node_check(struct world *world, uint32_t id, uint32_t row)
 {
     struct cluster *cluster = cluster_of(world, id);
@@ -33,7 +34,7 @@ static bool node_check(struct world *world, uint32_t id, uint32_t row)
     uint64_t asked = now - node->ping_sent, silent = now - node->data_received;
     if (node->link != 0 && now - node->linked > timeout && node->ping_sent != 0 &&
         asked > timeout / 2 && silent > timeout / 2)
-        bus_drop(world, id, row); /* perhaps only the connection is broken */
+        bus_drop(world, id, row); /* Only the connection may be broken, so reconnect. */
     if (node->link != 0 && node->ping_sent == 0 && now - node->pong_received > timeout / 2) {
         bus_ping(world, id, row);
         return false;
@@ -50,7 +51,7 @@ static bool node_check(struct world *world, uint32_t id, uint32_t row)
     return true;
 }
 
-/* --- a spare replica goes to a master that has none ------------------------------------------- */
+/* --- Replica migration to orphaned masters ---------------------------------------------------- */
 
 static uint32_t replicas_well(const struct world *world, const struct cluster *cluster,
                               uint32_t master)
@@ -63,7 +64,8 @@ static uint32_t replicas_well(const struct world *world, const struct cluster *c
     return count;
 }
 
-/* This node has the smallest ID among the replicas of the masters with most replicas. */
+/* Returns true if this node has the smallest ID among the replicas of the masters with the most
+ * replicas. */
 static bool is_the_spare(const struct world *world, const struct cluster *cluster, uint32_t most)
 {
     uint64_t name = node_self(world, cluster)->name;
@@ -97,7 +99,7 @@ static void replica_migrate(struct world *world, uint32_t id)
     cluster_set_master(world, id, target);
 }
 
-/* --- all -------------------------------------------------------------------------------------- */
+/* --- Entry points ----------------------------------------------------------------------------- */
 
 void cluster_cron(struct world *world, uint32_t id)
 {

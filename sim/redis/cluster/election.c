@@ -1,18 +1,20 @@
 /*
- * A replica takes its master's place: the delay, the votes of the masters, and the new role.
+ * Automatic failover: a replica waits for a delay, collects the masters' votes and replaces its
+ * master.
  *
- * clusterHandleSlaveFailover, clusterSendFailoverAuthIfNeeded, clusterFailoverReplaceYourMaster,
- * clusterSetMaster of Redis 7.0; TRUTH redis.cluster-failover.*.
+ * This follows clusterHandleSlaveFailover, clusterSendFailoverAuthIfNeeded,
+ * clusterFailoverReplaceYourMaster and clusterSetMaster of Redis 7.0; TRUTH
+ * redis.cluster-failover.*.
  */
 #include "sim/redis/store_state.h"
 
-#define DELAY_LEAST     500u /* until all have heard of the failure */
+#define DELAY_LEAST     500u /* Gives the failure time to propagate to all nodes. */
 #define DELAY_DRAWN     500u
 #define DELAY_EACH_RANK 1000u
 #define PATIENCE_LEAST  2000u
 #define VALIDITY_FACTOR 10u /* cluster-replica-validity-factor */
 
-/* --- roles ------------------------------------------------------------------------------------ */
+/* --- Role changes ----------------------------------------------------------------------------- */
 
 void cluster_node_is_master(struct cluster *cluster, struct cluster_node *node, bool self)
 {
@@ -37,9 +39,9 @@ void cluster_set_master(struct world *world, uint32_t id, uint32_t row)
     manual_end(world, id);
 }
 
-/* --- the replica ------------------------------------------------------------------------------ */
+/* --- The replica's side ----------------------------------------------------------------------- */
 
-/* How many replicas of its master have more of the stream. */
+/* Returns the number of sibling replicas with a higher replication offset. */
 static uint32_t rank_of(const struct world *world, uint32_t id)
 {
     const struct cluster *cluster = cluster_of(world, id);
@@ -52,13 +54,13 @@ static uint32_t rank_of(const struct world *world, uint32_t id)
     return rank;
 }
 
-/* It heard too little of its master, too long ago. */
+/* Returns true if the replica last had contact with its master too long ago. */
 static bool is_stale(const struct world *world, uint32_t id)
 {
     const struct repl *repl = &store_at(world, id)->repl;
     uint64_t timeout = cluster_timeout(world, id);
     if (repl->state != LINK_CONNECTED && repl->down_since_s == 0)
-        return true; /* its link never stood */
+        return true; /* The replication link was never established. */
     uint64_t since_s = repl->state == LINK_CONNECTED ? repl->heard_s : repl->down_since_s - 1;
     uint64_t age = (clock_s(world) - since_s) * 1000;
     age -= age > timeout ? timeout : 0;
@@ -124,7 +126,8 @@ void cluster_replace_master(struct world *world, uint32_t id)
     manual_end(world, id);
 }
 
-/* Without votes: other nodes may choose the same epoch, and part later (epoch_part in gossip.c). */
+/* Takes a new epoch without votes. Other nodes may choose the same epoch, which
+ * resolve_epoch_collision in gossip.c fixes later. */
 void cluster_take_epoch(struct world *world, uint32_t id)
 {
     struct cluster *cluster = cluster_of(world, id);
@@ -189,7 +192,7 @@ void election_counted(struct world *world, uint32_t id, uint32_t by, uint64_t ep
     cluster->todo |= TODO_ELECTION;
 }
 
-/* --- the masters ------------------------------------------------------------------------------ */
+/* --- The masters' side ------------------------------------------------------------------------ */
 
 static const char *vote_denied(struct world *world, uint32_t id, uint32_t by,
                                const struct bus_head *request)

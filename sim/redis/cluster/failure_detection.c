@@ -1,11 +1,12 @@
 /*
- * Who is down: one node finds it (PFAIL), most masters agree (FAIL), and all are told.
+ * Cluster failure detection. One node suspects a peer (PFAIL), a majority of masters agrees (FAIL),
+ * and all nodes are notified.
  *
- * markNodeAsFailingIfNeeded, clearNodeFailureIfNeeded of Redis 7.0.
+ * This follows markNodeAsFailingIfNeeded and clearNodeFailureIfNeeded of Redis 7.0.
  */
 #include "sim/redis/store_state.h"
 
-#define REPORT_COUNTS 2u /* times cluster-node-timeout */
+#define REPORT_COUNTS 2u /* Both are multiples of cluster-node-timeout. */
 #define FAIL_LASTS    2u
 
 static struct cluster_report *report_at(const struct world *world, const struct cluster *cluster,
@@ -94,7 +95,8 @@ void fail_if_most_agree(struct world *world, uint32_t id, uint32_t about)
     bus_say_fail(world, id, about);
 }
 
-/* A replica is well again at once; a master only when nobody took its slots for a while. */
+/* A replica or a master without slots is cleared immediately. A master with slots is cleared
+ * only if no other node has taken them after some time. */
 void fail_clear(struct world *world, uint32_t id, uint32_t about)
 {
     struct cluster *cluster = cluster_of(world, id);

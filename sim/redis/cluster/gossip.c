@@ -1,12 +1,12 @@
 /*
- * What a message of the bus changes: epochs, roles, slots, who is down (clusterProcessPacket,
- * clusterProcessGossipSection of Redis 7.0).
+ * Processes cluster bus messages, which update epochs, roles, slots and failure reports
+ * (clusterProcessPacket, clusterProcessGossipSection of Redis 7.0).
  */
 #include "sim/net/payload.h"
 #include "sim/net/bus_message.h"
 #include "sim/redis/store_state.h"
 
-#define AHEAD_MS 500u /* how far another node's clock may be ahead */
+#define AHEAD_MS 500u /* How far another node's clock may be ahead. */
 
 static void epochs_heard(struct world *world, uint32_t id, uint32_t by, const struct bus_head *head)
 {
@@ -60,7 +60,7 @@ static void role_heard(struct world *world, struct cluster *cluster, uint32_t by
     node_at(world, cluster, master)->flags |= NODE_HAD_REPLICAS;
 }
 
-/* The sender names slots whose owner has a newer epoch: it is told. */
+/* Sends an UPDATE if the sender claims a slot whose owner has a newer epoch. */
 static void tell_newer(struct world *world, uint32_t id, uint32_t by, const struct bus_head *head)
 {
     const struct cluster *cluster = cluster_of(world, id);
@@ -74,7 +74,7 @@ static void tell_newer(struct world *world, uint32_t id, uint32_t by, const stru
     }
 }
 
-/* Two masters with one epoch: the one with the smaller name takes a new one. */
+/* If two masters have the same epoch, the one with the smaller ID takes a new one. */
 static void epoch_part(struct world *world, struct cluster *cluster, uint32_t by)
 {
     struct cluster_node *self = node_self(world, cluster);
@@ -127,7 +127,7 @@ static void ping_heard(struct world *world, uint32_t id, uint32_t by, const stru
         gossip_heard(world, id, by, &gossip[i]);
 }
 
-/* --- the others ------------------------------------------------------------------------------- */
+/* --- Other messages --------------------------------------------------------------------------- */
 
 static void fail_heard(struct world *world, uint32_t id, uint32_t by, const struct bus_head *head)
 {
@@ -169,7 +169,7 @@ void bus_hear(struct world *world, uint32_t id, uint32_t connection, const struc
     if (message->type == BUS_PING && connection != 0)
         bus_pong(world, id, connection);
     if (by <= 1)
-        return; /* it does not know the sender */
+        return; /* The sender is unknown. */
     switch ((enum bus_type)message->type) {
     case BUS_PONG:
         if (connection != 0 && node_at(world, cluster, by)->link == connection)
@@ -194,7 +194,7 @@ void bus_hear(struct world *world, uint32_t id, uint32_t connection, const struc
     case BUS_UPDATE:
         update_heard(world, id, head);
         break;
-    case BUS_PUBLISH: /* above */
+    case BUS_PUBLISH: /* Handled above. */
     case BUS_END:
         break;
     }

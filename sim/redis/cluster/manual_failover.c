@@ -1,9 +1,10 @@
 /*
- * CLUSTER FAILOVER: a replica takes over from a master that is well.  The master holds all writes
- * until the replica has what it has, so nothing is lost (the manual failover of cluster.c, 7.0).
+ * Implements CLUSTER FAILOVER, which promotes a replica of a healthy master. The master pauses
+ * writes until the replica has caught up, so nothing is lost (the manual failover in cluster.c of
+ * Redis 7.0).
  *
- * FORCE leaves the master out, but most masters must still vote.  TAKEOVER needs no votes: it is
- * the way out when most masters are gone.
+ * FORCE skips the master, but still needs the votes of a majority of masters. TAKEOVER needs no
+ * votes, so it is the way to recover when most masters are down.
  */
 #include "sim/redis/store_state.h"
 
@@ -65,7 +66,7 @@ void manual_asked(struct world *world, uint32_t id, uint32_t by)
     cluster->manual.end = cluster_ms(world) + MANUAL_TIMEOUT;
     cluster->manual.replica = by;
     component_log(world, id, "Manual failover requested by a replica.");
-    bus_ping(world, id, by); /* it says where the stream ends now */
+    bus_ping(world, id, by); /* The PING carries the master's final replication offset. */
 }
 
 bool cluster_pauses_writes(const struct world *world, uint32_t id)

@@ -1,6 +1,4 @@
-/*
- * The nodes that a node knows: what nodes.conf keeps from one start to the next.
- */
+/* Manages a cluster node's table of known nodes, which nodes.conf preserves across restarts. */
 #include "sim/redis/store_state.h"
 
 struct cluster *cluster_of(const struct world *world, uint32_t id)
@@ -36,7 +34,7 @@ uint32_t cluster_add(struct world *world, struct cluster *cluster, uint64_t name
     return cluster->nodes.count;
 }
 
-/* The node knows only itself, and serves no slots. */
+/* Resets the node so that it knows only itself and serves no slots. */
 static void forget_all(struct world *world, uint32_t id, struct cluster *cluster)
 {
     uint64_t name = cluster->nodes.count == 0 ? stream_next(&cluster->draws) | 1
@@ -68,7 +66,7 @@ static struct cluster *cluster_new(struct world *world, uint32_t id)
     store->cluster = arena_take(&world->region, sizeof(struct cluster));
     struct cluster *cluster = cluster_of(world, id);
     if (cluster == NULL)
-        return NULL; /* the region is full: the world stops */
+        return NULL; /* The region is full, so the simulation stops. */
     cluster->draws = stream_of(world->seed, component_at(world, id)->name, "cluster");
     forget_all(world, id, cluster);
     return cluster;
@@ -98,7 +96,7 @@ void cluster_start(struct world *world, uint32_t id)
         cluster = cluster_new(world, id);
     else if (gone_ns != 0 && gone_ns >= cluster->started_ns) {
         node_self(world, cluster)->name = stream_next(&cluster->draws) | 1;
-        forget_all(world, id, cluster); /* nodes.conf went with the disk */
+        forget_all(world, id, cluster); /* nodes.conf was lost with the disk. */
     } else
         nodes_renew(world, cluster);
     if (cluster == NULL)
@@ -108,7 +106,7 @@ void cluster_start(struct world *world, uint32_t id)
     cluster->manual = (struct cluster_manual){.offset = UINT64_MAX};
     cluster->ok = cluster->read_only = cluster->todo = 0;
     cluster->first = cluster->minority = 0;
-    /* Real nodes do not start in the same moment, so their seconds do not begin together. */
+    /* Real nodes do not start at the same moment, so their once-per-second work is staggered. */
     cluster->loops = stream_below(&cluster->draws, 10);
     cluster->started_ns = world->now_ns;
     cluster_update_state(world, id);

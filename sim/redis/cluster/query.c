@@ -1,11 +1,11 @@
 /*
- * May this node answer for a slot? (getNodeByQuery of Redis 7.0; TRUTH redis.cluster-slots.1,
- * redis.cluster-coverage.1)
+ * Decides whether this node may serve a slot, and builds the CLUSTER SLOTS reply for simulated
+ * clients (getNodeByQuery of Redis 7.0; TRUTH redis.cluster-slots.1, redis.cluster-coverage.1).
  */
 #include "sim/net/payload.h"
 #include "sim/redis/store_state.h"
 
-#define RANGE_BYTES 150u /* two numbers, and a row for each of its nodes */
+#define RANGE_BYTES 150u /* Two slot numbers and an entry for each of the range's nodes. */
 
 enum resp_type cluster_refuses(const struct world *world, uint32_t id, uint32_t slot, bool reads,
                                bool read_only, uint32_t *to)

@@ -1,5 +1,6 @@
 /*
- * Which slot a command's keys are in, and what a node answers when another one has it.
+ * Finds the slot of a command's keys, and replies with a redirect or an error if this node cannot
+ * serve it.
  */
 #include "sim/redis/commands/query.h"
 
@@ -17,7 +18,7 @@ uint32_t cluster_query_slot(const struct query *query)
     return slot;
 }
 
-/* "MOVED 12182 10.0.0.3:6379" */
+/* Replies with an error such as "MOVED 12182 10.0.0.3:6379". */
 static void moved(struct query *query, uint32_t slot, uint32_t to)
 {
     char words[80];
@@ -29,8 +30,8 @@ static void moved(struct query *query, uint32_t slot, uint32_t to)
     reply_error(query->reply, words);
 }
 
-/* A shard's replicas serve its channels, too, and all do while the cluster is down
- * (cluster-allow-pubsubshard-when-down). */
+/* A shard's replicas also serve its channels, and the channels keep working while the cluster is
+ * down (cluster-allow-pubsubshard-when-down). */
 static enum resp_type channel_refused(const struct query *query, uint32_t slot, uint32_t *to)
 {
     const struct cluster *cluster = cluster_of(query->world, query->id);

@@ -1,6 +1,6 @@
 /*
- * `report cluster`: which node has which slots and how busy it is, and what each believes of the
- * others.  Each node speaks for itself, so after a failure two may claim the same slots.
+ * Implements `report cluster`, which shows each node's slots, its load and its view of the other
+ * nodes. Every row is that node's own view, so two nodes may claim the same slots after a failure.
  */
 #include "sim/engine/text_table.h"
 #include "sim/redis/store_state.h"
@@ -35,7 +35,7 @@ static void slots_add(struct text *text, const struct cluster *cluster)
         text_add(text, " ...");
 }
 
-/* Beside maxmemory, or without one beside the machine's. */
+/* Appends the used memory and maxmemory, or the machine's RAM if maxmemory is not set. */
 static void memory_add(struct text *text, const struct world *world, uint32_t id)
 {
     uint64_t most = parameter_get(world, id, STORE_MAXMEMORY);

@@ -1,12 +1,10 @@
-/*
- * CLUSTER SLOTS and CLUSTER SHARDS: which slots are where (cluster.c of Redis 7.0.15).
- */
+/* Implements CLUSTER SLOTS and CLUSTER SHARDS (cluster.c of Redis 7.0.15). */
 #include "sim/redis/commands/query.h"
 
 struct telling {
     struct query *query;
     const struct cluster *cluster;
-    uint32_t master; /* row; 0: any */
+    uint32_t master; /* The master's row, or 0 for any master. */
     uint32_t count;
 };
 
@@ -33,7 +31,7 @@ static void reply_name(struct reply *reply, const struct cluster_node *node)
     reply_words(reply, name);
 }
 
-/* The master first, then its replicas. */
+/* Calls `reply_member` for the master and then for its replicas. */
 static void each_member(const struct telling *telling, uint32_t master,
                         void (*reply_member)(struct query *query, const struct cluster_node *node,
                                              uint32_t row))

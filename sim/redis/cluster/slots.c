@@ -1,12 +1,13 @@
 /*
- * Who serves which slots, and whether the cluster works (clusterUpdateSlotsConfigWith,
+ * Tracks slot ownership and computes the cluster state (clusterUpdateSlotsConfigWith,
  * clusterUpdateState of Redis 7.0).
  */
 #include "sim/redis/store_state.h"
 
 #define REJOIN_LEAST 500u
 #define REJOIN_MOST  5000u
-#define WRITABLE     2000u /* a master that starts waits for news first */
+/* A starting master waits this long for configuration updates before it serves. */
+#define WRITABLE 2000u
 
 void slots_write(const struct cluster *cluster, uint32_t row, uint64_t slots[SLOT_WORDS])
 {
@@ -31,7 +32,7 @@ void slot_give(struct world *world, struct cluster *cluster, uint32_t slot, uint
     cluster->version++;
 }
 
-/* --- what messages say ------------------------------------------------------------------------ */
+/* --- Slot claims in messages ------------------------------------------------------------------ */
 
 const uint64_t *slots_of_messages(struct world *world, struct cluster *cluster)
 {
@@ -46,7 +47,8 @@ const uint64_t *slots_of_messages(struct world *world, struct cluster *cluster)
     return cluster->claimed;
 }
 
-/* What fitted once fits until the table changes: most messages say nothing new. */
+/* A bitmap that has matched once keeps matching until the table changes. The result is cached
+ * because most messages bring no change. */
 bool slots_fit(struct world *world, struct cluster *cluster, uint32_t row, uint64_t claim,
                const uint64_t *slots)
 {
@@ -61,8 +63,8 @@ bool slots_fit(struct world *world, struct cluster *cluster, uint32_t row, uint6
     return true;
 }
 
-/* The newer epoch has the slot.  A master that lost all of them copies who has them now, and so do
- * its replicas. */
+/* The newer epoch wins a slot. A master that loses all of its slots becomes a replica of the new
+ * owner, and so do its replicas. */
 void slots_claimed(struct world *world, uint32_t id, uint32_t by, uint64_t epoch,
                    const uint64_t *slots)
 {
@@ -107,7 +109,7 @@ void slots_each(const struct cluster *cluster,
     }
 }
 
-/* --- does it work? ---------------------------------------------------------------------------- */
+/* --- Cluster state ---------------------------------------------------------------------------- */
 
 static bool all_covered(const struct world *world, const struct cluster *cluster)
 {

@@ -1,4 +1,4 @@
-/* What the nodes of a cluster know, put together for who looks at the world. */
+/* Combines the cluster nodes' state into the read-only view of sim/redis/cluster_view.h. */
 #include "sim/redis/cluster_view.h"
 
 #include "sim/redis/store_state.h"
@@ -13,7 +13,8 @@ static bool is_awake(const struct world *world, uint32_t node)
     return component_at(world, node)->up != 0 && component_at(world, node)->paused == 0;
 }
 
-/* Of those that run the one with the newest epoch that knows others; 0: there is no cluster. */
+/* Picks the node whose view is shown. Among the nodes that know others, it prefers a running one
+ * and then the newest epoch. Returns 0 if there is no cluster. */
 static uint32_t speaker_of(const struct world *world)
 {
     uint32_t best = 0;

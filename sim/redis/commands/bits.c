@@ -1,14 +1,15 @@
-/* Strings as rows of bits: SETBIT, BITCOUNT, BITOP, BITFIELD and their kin (Redis 7.0). */
+/* Implements the bitmap commands, such as SETBIT, BITCOUNT, BITOP and BITFIELD (Redis 7.0). */
 #include <string.h>
 
 #include "sim/redis/object/bitfield.h"
 #include "sim/redis/commands/query.h"
 
-/* Redis allows 512 MB.  Here each replica, and each copy of the world, holds the value again. */
+/* Redis allows 512 MB. The limit is lower here because every replica and every copy of the world
+ * holds the value again. */
 #define BITMAP_BYTES_MOST (32u << 20)
-#define BYTES_A_NS        4u /* that Redis counts or combines */
+#define BYTES_A_NS        4u /* The bytes that Redis counts or combines per nanosecond. */
 
-/* False: there is an error, and the answer has it. */
+/* Replies with `error` and returns false, unless `error` is NULL. */
 static bool passes(struct query *query, const char *error)
 {
     if (error != NULL)
@@ -62,7 +63,7 @@ void redis_setbit(struct query *query)
 
 /* --- BITCOUNT, BITPOS ------------------------------------------------------------------------- */
 
-/* BYTE or BIT, if there is a word `i`: how many bits a step of the range has. */
+/* Parses BYTE or BIT from argument `i`, if present, into the number of bits per range unit. */
 static bool unit_read(struct query *query, uint32_t i, int64_t *unit)
 {
     *unit = query_is(query, i, "BIT") ? 1 : 8;
@@ -70,7 +71,7 @@ static bool unit_read(struct query *query, uint32_t i, int64_t *unit)
            passes(query, syntax_error);
 }
 
-/* From a range as GETRANGE reads it to its first bit, and the one behind its last. */
+/* Converts a GETRANGE-style range to its first bit and the bit after its last. */
 static void range_in_bits(struct string value, int64_t unit, int64_t *start, int64_t *end)
 {
     int64_t length = (int64_t)value.bytes * 8 / unit;
@@ -81,7 +82,7 @@ static void range_in_bits(struct string value, int64_t unit, int64_t *start, int
     *end = unit * (*end >= length ? length : *end + 1);
 }
 
-/* False: no 64 whole bits begin there. */
+/* Reads 64 bits. Returns false if `bit` is not byte-aligned or fewer than 64 bits remain. */
 static bool block_at(struct string value, int64_t bit, int64_t end, uint64_t *block)
 {
     if (bit % 8 != 0 || end - bit < 64)
@@ -118,7 +119,7 @@ void redis_bitcount(struct query *query)
     reply_integer(query->reply, ones);
 }
 
-/* Without an end of the range, zeros follow the value. */
+/* If the range has no explicit end, the value is treated as if zeros followed it. */
 void redis_bitpos(struct query *query)
 {
     struct string value;
@@ -212,10 +213,9 @@ void redis_bitop(struct query *query)
 
 /* --- BITFIELD --------------------------------------------------------------------------------- */
 
-/* Answers one operation.  The value changes only by the edit behind all of them: until then
- * `written` has the bytes that they changed, by their place.  Returns whether it counts as a
- * change.
- */
+/* Runs one operation and writes its reply. The value is only changed by a single edit after all
+ * operations, so `written` holds the changed bytes by offset until then. Returns true if the
+ * operation counts as a change. */
 static bool field_answer(struct query *query, const struct bitfield *field, struct string value,
                          struct dict *written, bool grows)
 {
@@ -246,7 +246,7 @@ static bool field_answer(struct query *query, const struct bitfield *field, stru
     return changed || (grows && field->verb != BITFIELD_GET);
 }
 
-/* And BITFIELD_RO. */
+/* Also implements BITFIELD_RO. */
 void redis_bitfield(struct query *query)
 {
     struct bitfield field = {0};

@@ -1,8 +1,8 @@
 /*
- * Commands that cannot be answered yet: they run again when they can (blocked.c of Redis 7.0).
+ * Manages blocked commands, which run again once they can be answered (blocked.c of Redis 7.0).
  *
- * An app's connection is not read meanwhile.  What redis-cli would print for a `tell` stands in the
- * log, with how long it took.
+ * An app's connection is not read while it is blocked. For `tell`, the reply is written to the log
+ * as redis-cli would print it, together with the time that it took.
  */
 #include "sim/net/payload.h"
 #include "sim/redis/object/sorted.h"
@@ -23,7 +23,7 @@ static ref row_at(const struct world *world, uint32_t id, uint32_t i)
     return *(ref *)vector_at(&world->region, &visitors_of(world, id)->waiting, i);
 }
 
-/* The first number of a row of them; it moves up. */
+/* Removes and returns the first number of a vector. */
 static uint32_t first_take(struct world *world, struct vector *numbers)
 {
     uint32_t *at = vector_at(&world->region, numbers, 0), first = *at;
@@ -35,8 +35,7 @@ static uint32_t first_take(struct world *world, struct vector *numbers)
     return first;
 }
 
-/* --- beginning -----------------------------------------------------------------------------------
- */
+/* --- Blocking a command ----------------------------------------------------------------------- */
 
 static ref waiting_new(struct query *query)
 {
@@ -60,7 +59,7 @@ static ref waiting_new(struct query *query)
     return at;
 }
 
-/* One that waited for another reason keeps its place. */
+/* A command that was already blocked for another reason keeps its position in the list. */
 static struct waiting *wait_for(struct query *query, enum waits why, uint64_t until_ns)
 {
     query->waits = true;
@@ -81,7 +80,7 @@ bool query_wait(struct query *query, uint32_t first, uint32_t count, enum object
     if (query->visitor->multi != 0)
         return false;
     if (query->came != 0) {
-        query->waits = true; /* it stands in the lines of its keys */
+        query->waits = true; /* The command is already in its keys' wait queues. */
         return true;
     }
     struct waiting *waiting = wait_for(query, WAITS_KEYS, until_ns);
@@ -122,7 +121,7 @@ bool query_wait_replicas(struct query *query, uint64_t timeout_ms)
         return false;
     wait_for(query, WAITS_REPLICAS, TIME_NEVER);
     store->visitors.for_replicas = 1;
-    store->commands--; /* it counts when it is answered */
+    store->commands--; /* The command is counted when it is answered. */
     return true;
 }
 
@@ -134,8 +133,7 @@ bool query_lines_up(struct query *query)
     return true;
 }
 
-/* --- ending --------------------------------------------------------------------------------------
- */
+/* --- Unblocking a command --------------------------------------------------------------------- */
 
 static void waiting_remove(struct world *world, uint32_t id, ref at)
 {
@@ -204,7 +202,8 @@ static void told_log(struct world *world, uint32_t id, const struct waiting *wai
     component_log(world, id, line);
 }
 
-/* What stands behind it on its connection runs when all others have what came. */
+/* Sends the reply and releases the connection. Its later commands run only after all other
+ * blocked clients have been served. */
 static void waiting_answer(struct world *world, uint32_t id, ref at, struct reply *reply)
 {
     const struct waiting waiting = *waiting_at(world, at);
@@ -223,7 +222,8 @@ static void waiting_answer(struct world *world, uint32_t id, ref at, struct repl
         query_send(world, id, waiting.connection, reply);
 }
 
-/* Runs it again, for one of its keys or because it may; false: it waits on. */
+/* Runs a blocked command again, either because the key at argument `came` is ready or because it
+ * may now proceed. Returns false if it stays blocked. */
 static bool waiting_run(struct world *world, uint32_t id, ref at, uint32_t came)
 {
     const struct waiting waiting = *waiting_at(world, at);
@@ -251,7 +251,7 @@ static bool waiting_run(struct world *world, uint32_t id, ref at, uint32_t came)
     store->asked = (struct asked){.guest = visitor->guest};
     if (came != 0) {
         query.row = command_find(words[0]);
-        store->commands--; /* it counts once */
+        store->commands--; /* Count the command only once. */
         query_call(&query);
     } else {
         query_dispatch(&query);
@@ -277,10 +277,9 @@ static void waiting_end(struct world *world, uint32_t id, ref at, const char *er
     reply_release(&reply);
 }
 
-/* --- who gets what -------------------------------------------------------------------------------
- */
+/* --- Serving blocked clients ------------------------------------------------------------------ */
 
-/* The word that names a key, of a command that waits for it. */
+/* Returns the index of the blocked command's argument that names this key. */
 static uint32_t word_of_key(const struct world *world, const struct waiting *waiting, uint32_t key)
 {
     const uint32_t *keys = arena_at(&world->region, waiting->keys);
@@ -290,7 +289,7 @@ static uint32_t word_of_key(const struct world *world, const struct waiting *wai
     return waiting->first_key + i;
 }
 
-/* Who waited longest is the first, as long as there is something. */
+/* Serves the clients that are blocked on a key, longest waiting first, while the key has data. */
 static void key_serve(struct world *world, uint32_t id, uint32_t key)
 {
     const struct vector *line;
@@ -311,7 +310,7 @@ static void key_serve(struct world *world, uint32_t id, uint32_t key)
     }
 }
 
-/* What came on a connection behind a command that waited; then it is read again. */
+/* Runs the commands that arrived on a connection behind a blocked one, and then resumes reading. */
 static void connection_go_on(struct world *world, uint32_t id, uint32_t connection)
 {
     const struct vector *rows = &visitors_of(world, id)->waiting;
@@ -327,7 +326,7 @@ static void connection_go_on(struct world *world, uint32_t id, uint32_t connecti
         if (waiting_at(world, at)->connection != connection)
             continue;
         if (waiting_at(world, at)->why == WAITS_TURN)
-            waiting_run(world, id, at, 0); /* answered, it releases the connection again */
+            waiting_run(world, id, at, 0); /* Its reply releases the connection again. */
         return;
     }
 }
@@ -345,7 +344,7 @@ void waiting_serve(struct world *world, uint32_t id)
     }
 }
 
-/* Each once, the oldest first. */
+/* Runs every command that is blocked for this reason once, oldest first. */
 static void all_run(struct world *world, uint32_t id, enum waits why)
 {
     const struct vector *rows = &visitors_of(world, id)->waiting;
@@ -397,8 +396,7 @@ void waiting_check(struct world *world, uint32_t id)
     waiting_serve(world, id);
 }
 
-/* --- ended by others -----------------------------------------------------------------------------
- */
+/* --- Forced unblocking ------------------------------------------------------------------------ */
 
 bool waiting_unblock(struct world *world, uint32_t id, uint32_t connection, bool with_error)
 {

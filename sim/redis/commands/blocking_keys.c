@@ -1,7 +1,8 @@
 /*
- * Who waits for which key (blocking_keys and ready_keys of Redis 7.0).
+ * Tracks which blocked commands wait for which key (blocking_keys and ready_keys of Redis 7.0).
  *
- * A change of a key looks here, so it must cost little when thousands wait for other keys.
+ * Every change to a key checks this table, so the lookup must be cheap even when thousands of
+ * clients wait for other keys.
  */
 #include "sim/redis/commands/query.h"
 
@@ -10,7 +11,7 @@ static struct visitors *visitors_of(const struct world *world, uint32_t id)
     return &store_at(world, id)->visitors;
 }
 
-/* The number of a key as a word. */
+/* Returns a key number as a string, for use as a dictionary key. */
 static struct string word_of(const uint32_t *key)
 {
     return (struct string){(const char *)key, sizeof *key};
@@ -37,7 +38,7 @@ void awaited_add(struct world *world, uint32_t id, uint32_t key, ref waiting)
         return;
     struct vector *line = arena_at(&world->region, (ref)row->value);
     if (line->count != 0 && *(ref *)vector_at(&world->region, line, line->count - 1) == waiting)
-        return; /* BLPOP a a */
+        return; /* The key was listed twice, as in BLPOP a a. */
     ref *at = vector_push(&world->region, line, sizeof *at);
     if (at != NULL)
         *at = waiting;
@@ -81,7 +82,7 @@ void awaited_touched(struct world *world, uint32_t id, uint32_t key)
         *row = key;
 }
 
-/* Every awaited key is gone, which ends the wait of a group's readers. */
+/* Marks every awaited key as ready after a flush, which unblocks the readers of consumer groups. */
 void awaited_flushed(struct world *world, uint32_t id)
 {
     struct region *region = &world->region;

@@ -1,11 +1,11 @@
-/* Channels of Pub/Sub that apps listen to (pubsub.c of Redis 7.0). */
+/* Implements the Pub/Sub commands for apps (pubsub.c of Redis 7.0). */
 #include "sim/redis/commands/query.h"
 
-/* Sentinels listen to their own channel (watched.c), simulated servers to a pattern (pubsub.c). */
+/* Sentinels subscribe to their own channel (watched.c), and simulated servers to a pattern
+ * (sim/redis/pubsub.c). */
 static const struct string hello = {"__sentinel__:hello", 18}, rooms = {"room:*", 6};
 
-/* --- SUBSCRIBE and its like ---------------------------------------------------------------------
- */
+/* --- Subscribing and unsubscribing ------------------------------------------------------------ */
 
 void subscriptions_forget(struct world *world, uint32_t id, struct redis_client_state *visitor)
 {
@@ -15,7 +15,7 @@ void subscriptions_forget(struct world *world, uint32_t id, struct redis_client_
     listening_end(&world->region, &visitor->shards);
 }
 
-/* All four commands. */
+/* Implements SUBSCRIBE, UNSUBSCRIBE, PSUBSCRIBE and PUNSUBSCRIBE. */
 void redis_subscribe(struct query *query)
 {
     struct redis_client_state *visitor = query->visitor;
@@ -26,10 +26,9 @@ void redis_subscribe(struct query *query)
         (uint32_t)redis_client_listens(visitor) - (uint32_t)listened;
 }
 
-/* --- a message ----------------------------------------------------------------------------------
- */
+/* --- Delivering messages ---------------------------------------------------------------------- */
 
-/* To one of them, as often as it listens to the channel. */
+/* Sends the message to one client, once for each of its matching subscriptions. */
 static uint32_t visitor_hear(struct world *world, uint32_t id, uint32_t connection,
                              struct string channel, struct string words)
 {
@@ -94,7 +93,7 @@ void redis_pubsub_help(struct query *query)
     reply_help(query->reply, lines);
 }
 
-/* The list of names of an app, in the order in which they connected; NULL: that is none. */
+/* Returns the channels or patterns of client `i`, or NULL if that client is not an app. */
 static const struct vector *list_at(const struct query *query, uint32_t i, bool patterns)
 {
     const struct store_client *client =
@@ -106,7 +105,7 @@ static const struct vector *list_at(const struct query *query, uint32_t i, bool 
                            : &visitor->listening.channels;
 }
 
-/* How many of the first `end` apps listen to it. */
+/* Counts the subscribers of `name` among the first `end` clients. */
 static uint32_t listeners_of(const struct query *query, struct string name, uint32_t end,
                              bool patterns)
 {
@@ -118,7 +117,8 @@ static uint32_t listeners_of(const struct query *query, struct string name, uint
     return count;
 }
 
-/* Each name once; those that match go into the answer, where one is asked for. */
+/* Counts the distinct channels or patterns. If `match` is given, counts only the matching names
+ * and adds them to the reply. */
 static uint32_t names_count(const struct query *query, bool patterns, const struct string *match)
 {
     const struct store *store = store_at(query->world, query->id);

@@ -1,7 +1,4 @@
-/*
- * CLIENT LIST, INFO and KILL (networking.c of Redis 7.0): who is connected, who reads too slowly,
- * and how to be rid of them.
- */
+/* Implements CLIENT LIST, INFO, KILL and UNBLOCK (networking.c of Redis 7.0). */
 #include <string.h>
 
 #include "sim/redis/commands/tracking.h"
@@ -10,7 +7,7 @@ enum client_type { TYPE_ALL, TYPE_NORMAL, TYPE_REPLICA, TYPE_PUBSUB, TYPE_MASTER
 
 #define LINE_BYTES          800u
 #define FIRST_DESCRIPTOR    8u
-#define CLIENT_BYTES        1800 /* tot-mem of an idle client */
+#define CLIENT_BYTES        1800 /* The tot-mem of an idle client. */
 #define QUERY_BUFFER_BYTES  20474
 #define QUERY_BUFFER_KEPT_S 2 /* clientsCronResizeQueryBuffer */
 #define REPLY_BLOCK_BYTES   20504u
@@ -40,7 +37,8 @@ static enum client_type type_of(const struct query *query, const struct store_cl
                : TYPE_NORMAL;
 }
 
-/* normal, replica (or slave), pubsub, master; false: the answer has the error. */
+/* Parses normal, replica (or slave), pubsub or master. Otherwise, replies with an error and
+ * returns false. */
 static bool type_read(struct query *query, uint32_t i, enum client_type *type)
 {
     static const char *const names[] = {[TYPE_NORMAL] = "normal",
@@ -57,15 +55,14 @@ static bool type_read(struct query *query, uint32_t i, enum client_type *type)
     return false;
 }
 
-/* --- a line ------------------------------------------------------------------------------------
- */
+/* --- Formatting a client's line --------------------------------------------------------------- */
 
 static void field_add(struct text *line, const char *name, int64_t number)
 {
     text_printf(line, " %s=%" PRId64, name, number);
 }
 
-/* IP:PORT of the other end */
+/* Appends the peer's IP:PORT. */
 static void peer_add(const struct query *query, uint32_t connection, struct text *text)
 {
     uint32_t peer = tcp_peer(query->world, connection, query->id);
@@ -75,13 +72,14 @@ static void peer_add(const struct query *query, uint32_t connection, struct text
     text_printf(text, ":%u", tcp_port(query->world, connection, peer));
 }
 
-/* What a simulated client asked last.  Sentinel sends SLAVEOF in a transaction. */
+/* Returns the name of a simulated client's last command. Sentinel sends SLAVEOF in a
+ * transaction, so it shows as exec. */
 static const char *message_named(uint32_t type)
 {
     return type == RESP_SLAVEOF ? "exec" : calls_heard_name(type);
 }
 
-/* catClientInfoString */
+/* Appends the flags, as catClientInfoString does. */
 static void flags_add(const struct query *query, const struct store_client *client,
                       struct text *line)
 {
@@ -104,7 +102,7 @@ static void flags_add(const struct query *query, const struct store_client *clie
     text_add(line, line->used == before ? "N" : "");
 }
 
-/* The lab keeps no descriptors: they follow the order of the connections. */
+/* File descriptors are not simulated, so they are numbered in the order of the connections. */
 static void local_add(const struct query *query, uint32_t place, struct text *line)
 {
     text_add(line, " laddr=");
@@ -112,7 +110,8 @@ static void local_add(const struct query *query, uint32_t place, struct text *li
     field_add(line, "fd", FIRST_DESCRIPTOR + place);
 }
 
-/* Only the output is simulated; the rest is what Redis holds for a client of small commands. */
+/* Only the output buffer is simulated. The other values are those of a real client that sends
+ * small commands. */
 static void buffers_add(struct text *line, int64_t idle_s, uint64_t output)
 {
     int64_t input = idle_s > QUERY_BUFFER_KEPT_S ? 0 : QUERY_BUFFER_BYTES;
@@ -161,10 +160,10 @@ static void client_add(const struct query *query, const struct store_client *cli
     field_add(line, "redir", tracker == NULL ? -1 : (int64_t)tracker->redirect.number);
     field_add(line, "resp", visitor != NULL ? visitor->protocol : 2);
     text_add_char(line, '\n');
-    line->at[line->used - 1] = '\n'; /* of a name that is too long for it, too */
+    line->at[line->used - 1] = '\n'; /* End the line even if a long name has truncated it. */
 }
 
-/* The connection to its master is the replica's own, and stands in its list, too. */
+/* A replica opens the connection to its master itself, but lists it like a client. */
 static void master_add(const struct query *query, struct text *line)
 {
     const struct world *world = query->world;
@@ -185,7 +184,7 @@ static void master_add(const struct query *query, struct text *line)
     text_add(line, " cmd=NULL user=(superuser) redir=-1 resp=2\n");
 }
 
-/* `tell` has no connection: it is listed as a redis-cli on the store's own machine. */
+/* `tell` has no connection, so it is listed as a redis-cli on the server's own machine. */
 static void asker_add(const struct query *query, struct text *line)
 {
     const struct store *store = store_at(query->world, query->id);
@@ -210,7 +209,7 @@ static bool is_asked(const struct query *query, const struct store_client *clien
     return false;
 }
 
-/* LIST TYPE type, LIST ID id ...; false: the answer has the error. */
+/* Parses LIST TYPE type or LIST ID id .... On failure, replies with an error and returns false. */
 static bool list_read(struct query *query, enum client_type *type, bool *by_id)
 {
     int64_t number;
@@ -271,11 +270,11 @@ void redis_client_info(struct query *query)
  */
 
 struct victims {
-    int64_t number; /* 0: any */
+    int64_t number; /* The client ID, or 0 for any. */
     enum client_type type;
-    const struct string *address; /* NULL: any */
-    const struct string *to;      /* the store's own address; NULL: any */
-    bool itself;                  /* who asks, too */
+    const struct string *address; /* NULL matches any. */
+    const struct string *to;      /* The server's own address (LADDR), or NULL for any. */
+    bool itself;                  /* Whether the calling client may be killed too. */
 };
 
 static bool victims_read(struct query *query, struct victims *victims)
@@ -333,7 +332,8 @@ static bool master_killed(const struct query *query, const struct victims *victi
     if (!its)
         return false;
     repl_link_close(query->world, query->id);
-    repl_connect(query->world, query->id); /* replicationHandleMasterDisconnection: at once */
+    /* Reconnect immediately, as replicationHandleMasterDisconnection does. */
+    repl_connect(query->world, query->id);
     return true;
 }
 
@@ -349,7 +349,7 @@ void redis_client_kill(struct query *query)
         if (!is_victim(query, client, &victims))
             continue;
         killed++;
-        if (connection == query->visitor->connection) { /* it is told before */
+        if (connection == query->visitor->connection) { /* The caller gets its reply first. */
             query->visitor->closes = 1;
             continue;
         }
@@ -365,7 +365,7 @@ void redis_client_kill(struct query *query)
         reply_status(query->reply, "OK");
 }
 
-/* Who waits for an element gets the answer of its timeout, or an error. */
+/* A client that is blocked on a key gets its timeout reply or an error. */
 void redis_client_unblock(struct query *query)
 {
     bool with_error = query_is(query, 3, "ERROR");

@@ -1,4 +1,4 @@
-/* What a store knows of a connection that speaks RESP in full.  See client_state.h. */
+/* Creates and frees the state of clients that use the full RESP protocol. See client_state.h. */
 #include "sim/redis/commands/tracking.h"
 
 struct redis_client_state *redis_client_state_of(const struct world *world, uint32_t id,
@@ -58,6 +58,6 @@ void visitors_clear(struct world *world, uint32_t id)
         client->visitor = 0;
     }
     waiting_forget(world, id, UINT32_MAX);
-    shards_leave(world, id); /* gives its bits back */
+    shards_leave(world, id); /* This frees the slot bitmap. */
     store->visitors = (struct visitors){0};
 }

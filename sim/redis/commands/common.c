@@ -1,14 +1,19 @@
-/* What two strings have in common, in its order: LCS (t_string.c of Redis 7.0). */
+/*
+ * Implements LCS, which finds the longest common subsequence of two strings (t_string.c of Redis
+ * 7.0).
+ */
 #include "sim/redis/commands/query.h"
 
 #define TABLE_MOST (512ull << 20) /* proto-max-bulk-len */
-#define TABLE_ROOM (64ull << 20)  /* what a world gives for it */
+#define TABLE_ROOM (64ull << 20)  /* The maximum that the simulator allocates for the table. */
 #define CELL_NS    1u
 
 struct common {
     struct string a, b;
-    const uint32_t *lengths; /* of what the first i bytes of a and j of b have: row i, column j */
-    int64_t least;           /* shorter matches are not said */
+    /* Row i, column j has the LCS length of the first i bytes of `a` and the first j bytes of
+     * `b`. */
+    const uint32_t *lengths;
+    int64_t least; /* MINMATCHLEN. Shorter matches are not reported. */
     bool length, places, with_lengths;
 };
 
@@ -63,8 +68,8 @@ static void match_reply(struct reply *reply, const struct common *common, uint32
         reply_integer(reply, bytes);
 }
 
-/* From the ends back: returns how many matches there are, says them when places are asked for, and
- * writes the common bytes to `to`. */
+/* Walks the table backward and writes the common bytes to `to`. With IDX, also replies with the
+ * matches and returns their number. */
 static uint32_t matches_find(struct reply *reply, const struct common *common, char *to)
 {
     uint32_t i = common->a.bytes, j = common->b.bytes, bytes = 0, count = 0;

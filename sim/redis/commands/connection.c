@@ -1,7 +1,10 @@
-/* Commands about the connection itself (networking.c, server.c and acl.c of Redis 7.0). */
+/*
+ * Implements the commands that concern the connection itself (networking.c, server.c and acl.c of
+ * Redis 7.0).
+ */
 #include "sim/redis/commands/tracking.h"
 
-/* Who subscribed gets a message, in version 2. */
+/* A subscribed RESP2 client gets the reply in the form of a Pub/Sub message. */
 void redis_ping(struct query *query)
 {
     if (query->count > 2) {
@@ -34,7 +37,8 @@ bool query_database(struct query *query, uint32_t i, uint32_t *database)
                     "ERR value is out of range, value must between -2147483648 and 2147483647");
     } else if (selects && cluster && index != 0) {
         reply_error(query->reply, "ERR SELECT is not allowed in cluster mode");
-    } else if (index < 0 || index >= (cluster ? 1 : DATABASES)) { /* a cluster has one */
+        /* A cluster has only one database. */
+    } else if (index < 0 || index >= (cluster ? 1 : DATABASES)) {
         reply_error(query->reply, "ERR DB index is out of range");
     } else {
         *database = (uint32_t)index;
@@ -49,7 +53,7 @@ void redis_select(struct query *query)
         reply_status(query->reply, "OK");
 }
 
-/* Whole seconds and microseconds. */
+/* Replies with seconds and microseconds. */
 void redis_time(struct query *query)
 {
     uint64_t us = query->world->now_ns / US_NS + query_date_ms(query) * 1000;
@@ -64,15 +68,14 @@ void redis_quit(struct query *query)
     reply_status(query->reply, "OK");
 }
 
-/* --- its name ----------------------------------------------------------------------------------
- */
+/* --- Client names ----------------------------------------------------------------------------- */
 
 static void name_put(struct query *query, struct string name)
 {
     struct region *region = &query->world->region;
     struct redis_client_state *visitor = query->visitor;
     if (visitor->connection == 0)
-        return; /* `tell`: its visit is over with this command */
+        return; /* The state of `tell` ends with this command. */
     if (visitor->name_bytes != 0)
         arena_give(region, visitor->name, (uint64_t)visitor->name_bytes + 1);
     visitor->name_bytes = 0;
@@ -83,7 +86,7 @@ static void name_put(struct query *query, struct string name)
     visitor->name_bytes = name.bytes;
 }
 
-/* validateClientAttr: CLIENT LIST has to stay readable. */
+/* Like validateClientAttr, allows only characters that keep CLIENT LIST parsable. */
 static bool is_readable(struct string word)
 {
     for (uint32_t i = 0; i < word.bytes; i++)
@@ -117,7 +120,8 @@ void redis_client_getname(struct query *query)
                                                  visitor->name_bytes});
 }
 
-/* Of Redis 7.2: libraries introduce themselves by it, and some end when it is refused. */
+/* This command is from Redis 7.2. Client libraries use it to identify themselves, and some exit
+ * if it is refused. */
 void redis_client_setinfo(struct query *query)
 {
     bool name = query_is(query, 2, "LIB-NAME");
@@ -137,8 +141,7 @@ void redis_client_id(struct query *query)
     reply_integer(query->reply, query->visitor->number);
 }
 
-/* --- logging in: the user `default` has no password --------------------------------------------
- */
+/* --- Authentication, where the user `default` has no password --------------------------------- */
 
 static bool user_good(struct query *query, struct string user)
 {
@@ -192,7 +195,7 @@ void redis_hello(struct query *query)
         return;
     if (!hello_options(query))
         return;
-    if (query->visitor->connection != 0) /* `tell` shows version 2 */
+    if (query->visitor->connection != 0) /* `tell` always prints RESP2. */
         query->visitor->protocol = reply->protocol = (uint32_t)version;
     reply_map(reply, 7);
     reply_words(reply, "server");
@@ -211,7 +214,7 @@ void redis_hello(struct query *query)
     reply_array(reply, 0);
 }
 
-/* resetCommand */
+/* Follows resetCommand. */
 void redis_reset(struct query *query)
 {
     struct redis_client_state *visitor = query->visitor;
@@ -225,8 +228,7 @@ void redis_reset(struct query *query)
     reply_status(query->reply, "RESET");
 }
 
-/* --- what it gets ------------------------------------------------------------------------------
- */
+/* --- CLIENT REPLY and NO-EVICT ---------------------------------------------------------------- */
 
 void redis_client_reply(struct query *query)
 {
@@ -243,7 +245,7 @@ void redis_client_reply(struct query *query)
     }
 }
 
-/* maxmemory-clients is 0: nobody is closed for its buffers. */
+/* This has no effect, because maxmemory-clients is 0 and so no client is ever evicted. */
 void redis_client_no_evict(struct query *query)
 {
     bool good = query_is(query, 2, "ON") || query_is(query, 2, "OFF");
@@ -258,7 +260,7 @@ void redis_client_no_evict(struct query *query)
 
 void redis_client_pause(struct query *query)
 {
-    const int64_t most = 1000000000000; /* what the clock can hold */
+    const int64_t most = 1000000000000; /* The limit keeps the clock from overflowing. */
     bool write = query_is(query, 3, "WRITE");
     int64_t ms;
     if (query->count > 4) {

@@ -1,6 +1,6 @@
 /*
- * What happens to a command before it runs and after (processCommand, call and beforeSleep of Redis
- * 7.0, server.c).
+ * Dispatches a command: the checks before it runs and the bookkeeping afterward (processCommand,
+ * call and beforeSleep in server.c of Redis 7.0).
  */
 #include <string.h>
 
@@ -10,17 +10,16 @@
 #include "sim/redis/commands/scripts.h"
 #include "sim/redis/commands/tracking.h"
 
-#define WORDS_AT_HAND 32u /* more of them are put into the arena */
+#define WORDS_AT_HAND 32u /* Commands with more arguments use the arena instead of the stack. */
 
-enum { DEBUG_LOCAL = 1, DEBUG_NO = 2 }; /* enable-debug-command */
+enum { DEBUG_LOCAL = 1, DEBUG_NO = 2 }; /* The values of enable-debug-command. */
 
 static const char debug_refused[] =
     "ERR DEBUG command not allowed. If the enable-debug-command option is set to \"local\", you "
     "can run it from a local connection, otherwise you need to set this option in the "
     "configuration file, and then restart the server.";
 
-/* --- why not ------------------------------------------------------------------------------------
- */
+/* --- Reasons to reject a command -------------------------------------------------------------- */
 
 static const char *refused_by_disk(struct query *query, unsigned flags, char *words, size_t room)
 {
@@ -72,8 +71,8 @@ static const char *refusal(struct query *query, char *words, size_t room)
     return why != NULL ? why : refused_by_role(query, flags);
 }
 
-/* Who subscribed in version 2 hears messages, and could not tell an answer from them; who listens
- * to MONITOR counts as a replica. */
+/* A subscribed RESP2 client could not distinguish a reply from a message, so most commands are
+ * rejected. A MONITOR client counts as a replica. */
 static const char *refused_to_listener(const struct query *query, char *words, size_t room)
 {
     const struct redis_client_state *visitor = query->visitor;
@@ -92,7 +91,8 @@ static const char *refused_to_listener(const struct query *query, char *words, s
     return words;
 }
 
-/* In a cluster: another node has the command's keys. */
+/* In a cluster, returns true and replies with an error if this node cannot serve the command's
+ * keys. */
 static bool is_elsewhere(struct query *query)
 {
     return store_at(query->world, query->id)->cluster != 0 && cluster_query_elsewhere(query);
@@ -105,7 +105,7 @@ static bool has_to_wait(struct query *query)
            (spreads && loop_holds_writes(query->world, query->id));
 }
 
-/* A wrong command in a transaction spoils all of it. */
+/* Rejects the command. Inside a transaction, this makes the whole transaction fail. */
 static void refuse(struct query *query, const char *why)
 {
     if (query->row != NULL && query->row->run == redis_exec) {
@@ -116,7 +116,7 @@ static void refuse(struct query *query, const char *why)
     reply_error(query->reply, why);
 }
 
-/* "wrong number of arguments for 'get' command" */
+/* Rejects the command with "wrong number of arguments for 'get' command". */
 static void refuse_count(struct query *query)
 {
     char words[80];
@@ -127,10 +127,10 @@ static void refuse_count(struct query *query)
     refuse(query, words);
 }
 
-/* --- running -------------------------------------------------------------------------------------
- */
+/* --- Running a command ------------------------------------------------------------------------ */
 
-/* SLOWLOG and LATENCY; of `tell` only what held all up. */
+/* Charges the command's time, and records it for SLOWLOG and LATENCY. For `tell`, only a stall
+ * of the main thread is recorded. */
 static uint64_t note_time(struct query *query)
 {
     struct store *store = store_at(query->world, query->id);
@@ -153,9 +153,9 @@ void query_call(struct query *query)
     struct store *store = store_at(query->world, query->id);
     struct repl *repl = &store->repl;
     uint64_t offset = repl->offset;
-    /* Now: EXEC forgets what it ran. */
+    /* Check this before running, because EXEC clears its queue. */
     bool writes = (transaction_flags(query) & (COMMAND_WRITES | COMMAND_SCRIPT)) != 0;
-    uint32_t outer = store->asked.command; /* EXEC, EVAL */
+    uint32_t outer = store->asked.command; /* An enclosing EXEC or EVAL. */
     store->asked.command = command_number(query->row);
     uint32_t begun = query->reply->used;
     query->dirty = store->dirty;
@@ -181,7 +181,7 @@ static void refuse_unknown(struct query *query)
     reply_unknown(query->reply, query->words, query->count);
 }
 
-/* Apps repeat their commands: the connection's last one is tried before the table. */
+/* Apps tend to repeat commands, so the connection's last command is tried before the table. */
 static const struct redis_command *row_named(const struct query *query)
 {
     const struct redis_command *last = command_at(query->visitor->last - 1u);
@@ -189,7 +189,8 @@ static const struct redis_command *row_named(const struct query *query)
                                                                   : command_find(query->words[0]);
 }
 
-/* The command's row, or its subcommand's; NULL: there is none, and the answer says so. */
+/* Looks up the command or its subcommand. If there is none, replies with an error and returns
+ * NULL. */
 static const struct redis_command *row_find(struct query *query)
 {
     const struct redis_command *row = query->row = row_named(query);
@@ -201,7 +202,7 @@ static const struct redis_command *row_find(struct query *query)
             query->visitor->aborted |= query->visitor->multi;
             missing_note(query->world, query->id, query->words, 2);
             reply_unknown_part(query);
-            query->row = NULL; /* it counts for no command */
+            query->row = NULL; /* The error is not counted under any command. */
             return NULL;
         }
         query->row = part;
@@ -216,7 +217,8 @@ static bool has_its_words(const struct query *query)
     return arity < 0 ? count >= -arity : count == arity;
 }
 
-/* False: the command is refused, and the answer says why; or it has to wait. */
+/* Returns false if the command was rejected with an error, is blocked, or was queued in a
+ * transaction. */
 static bool may_run(struct query *query)
 {
     char why[200];
@@ -260,7 +262,7 @@ void query_dispatch(struct query *query)
     uint32_t begun = query->reply->used;
     struct redis_client_state *visitor = query->visitor;
     bool runs = may_run(query);
-    tracking_send(query->world, query->id, false); /* also of what was evicted for it */
+    tracking_send(query->world, query->id, false); /* This includes keys that were just evicted. */
     if (runs)
         query_call(query);
     else
@@ -274,7 +276,8 @@ void query_dispatch(struct query *query)
 /* --- `tell` --------------------------------------------------------------------------------------
  */
 
-/* What beforeSleep does after a command that wrote; in the middle of a turn the turn does it. */
+/* Does the work of beforeSleep after a `tell` command. If a loop iteration is in progress, that
+ * iteration does the work instead. */
 static void told_flush(struct world *world, uint32_t id)
 {
     struct store *store = store_at(world, id);
@@ -291,10 +294,11 @@ static void told_flush(struct world *world, uint32_t id)
     loop_next(world, id);
 }
 
-/* Shown when Redis has a command that the lab does not simulate. */
+/* The commands to suggest when Redis has a command that is not simulated. */
 #define SIMULATED "GET SET DEL INCR EXPIRE LPUSH INFO CONFIG CLIENT ROLE"
 
-/* Redis has the command or its subcommand, and the lab has not: *here says what there is. */
+/* Returns true if Redis has the command or subcommand but the simulator does not. *here then
+ * lists what is available. */
 static bool is_elsewhere_only(const struct string *words, uint32_t count, struct text *here)
 {
     const struct redis_command *row = command_find(words[0]);
@@ -319,14 +323,16 @@ static bool is_elsewhere_only(const struct string *words, uint32_t count, struct
     return redis_has_command(name);
 }
 
-/* redis-cli prints INFO, CLIENT LIST and the like as they are, with their errors. */
+/* redis-cli prints the replies of commands such as INFO and CLIENT LIST raw, including their
+ * errors. */
 static bool is_plain(const struct query *query)
 {
     return query->plain ||
            (query->row != NULL && (query->row->flags & COMMAND_PLAIN) != 0 && has_its_words(query));
 }
 
-/* `-n 1 GET k`, as redis-cli takes it.  False: the answer says why SELECT failed. */
+/* Handles redis-cli's -n option, as in `-n 1 GET k`. Returns false after an error reply if the
+ * database is invalid. */
 static bool told_select(struct query *query)
 {
     if (query->count < 3 || !query_is(query, 0, "-n"))
@@ -339,7 +345,7 @@ static bool told_select(struct query *query)
     return true;
 }
 
-/* For `tell`, in the words of redis-cli. */
+/* Runs a command for `tell`, and formats the reply as redis-cli does. */
 static void query_tell(struct world *world, uint32_t id, const struct command *words,
                        struct text *answer)
 {
@@ -369,7 +375,7 @@ static void query_tell(struct world *world, uint32_t id, const struct command *w
     else
         reply_show(answer, reply_bytes(&reply), reply.used, is_plain(&query));
     reply_release(&reply);
-    subscriptions_forget(world, id, &visitor); /* its visit is over */
+    subscriptions_forget(world, id, &visitor); /* The client ends with this command. */
     told_flush(world, id);
 }
 
@@ -388,10 +394,9 @@ bool admin_tell(struct world *world, uint32_t id, const struct command *words, s
     return true;
 }
 
-/* --- an app --------------------------------------------------------------------------------------
- */
+/* --- Commands from apps ----------------------------------------------------------------------- */
 
-/* The answer as a message, with the writes that it acknowledges. */
+/* Wraps the reply in a message, together with the writes that it acknowledges. */
 static struct message answer_of(struct world *world, const struct asked *asked,
                                 const struct reply *reply)
 {

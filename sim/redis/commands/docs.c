@@ -1,8 +1,8 @@
 /*
- * COMMAND: what the table of commands says to clients (server.c of Redis 7.0).
+ * Implements COMMAND, which describes the command table to clients (server.c of Redis 7.0).
  *
- * redis-cli makes its hints and its help from COMMAND DOCS; clients of a cluster find keys by
- * COMMAND.
+ * redis-cli builds its hints and help from COMMAND DOCS, and cluster clients use COMMAND to find
+ * the key arguments.
  */
 #include <string.h>
 
@@ -18,7 +18,7 @@ static void reply_name(struct reply *reply, const struct redis_command *row)
     reply_words(reply, name);
 }
 
-/* "get", or "client|kill" */
+/* Finds a command by a name such as "get" or "client|kill". */
 static const struct redis_command *row_find(struct string name)
 {
     const struct redis_command *row = command_find(name);
@@ -80,7 +80,7 @@ static void reply_pair(struct reply *reply, const char *name, int64_t number)
     reply_integer(reply, number);
 }
 
-/* Where the keys are: from a place on, to the last one, each so many words. */
+/* Describes the key arguments by the first index, the last index and a step. */
 static void reply_key_specs(struct reply *reply, const struct redis_command *row)
 {
     reply_array(reply, row->first_key != 0);
@@ -122,7 +122,7 @@ static void reply_row(struct reply *reply, const struct redis_command *row)
     reply_set(reply, writes || reads);
     if (writes || reads)
         reply_status(reply, writes ? "@write" : "@read");
-    reply_array(reply, 0); /* tips */
+    reply_array(reply, 0); /* There are no tips. */
     reply_key_specs(reply, row);
     reply_array(reply, parts_of(row));
     for (uint32_t i = 0; command_part_at(i) != NULL; i++)
@@ -162,7 +162,7 @@ void redis_command_count(struct query *query)
 /* --- LIST --------------------------------------------------------------------------------------
  */
 
-/* There are no modules, and no categories of ACL. */
+/* There are no modules and no ACL categories, so those filters match nothing. */
 void redis_command_list(struct query *query)
 {
     bool filters = query->count == 5 && query_is(query, 2, "FILTERBY");
@@ -176,7 +176,7 @@ void redis_command_list(struct query *query)
     for (uint32_t i = 0; query->count == 2 || by_pattern; i++) {
         const struct redis_command *row = command_at(i);
         char name[LOWER_BYTES] = "";
-        if (row == NULL) /* subcommands, too */
+        if (row == NULL) /* Continue with the subcommands. */
             row = command_part_at(i - commands_count());
         if (row == NULL)
             break;
@@ -217,7 +217,7 @@ void redis_command_getkeys(struct query *query)
 /* --- DOCS --------------------------------------------------------------------------------------
  */
 
-/* An argument of the table's notation: a word, or what stands in [ ]. */
+/* Reads the next argument in the table's notation, which is a word or a group in brackets. */
 static bool argument_next(const char **at, struct string *argument)
 {
     const char *c = *at;
@@ -232,7 +232,7 @@ static bool argument_next(const char **at, struct string *argument)
     return argument->bytes > 0;
 }
 
-/* "[key ...]" behind "key": there may be more of them. */
+/* Returns true if `next` repeats the argument, as "[key ...]" does after "key". */
 static bool is_more(struct string argument, struct string next)
 {
     return next.bytes == argument.bytes + 6 && next.at[0] == '[' &&
@@ -272,7 +272,7 @@ static void reply_arguments(struct reply *reply, const char *notation)
     reply_array_end(reply, begun, count);
 }
 
-/* Of a subcommand that of its command. */
+/* A subcommand belongs to the group of its command. */
 static const char *group_of(const struct redis_command *row)
 {
     char name[LOWER_BYTES] = "";
@@ -283,7 +283,7 @@ static const char *group_of(const struct redis_command *row)
     return group == NULL ? "generic" : group;
 }
 
-/* Nobody says which of the two languages an app's user reads. */
+/* Both languages are included, because the app user's language is unknown. */
 static void summary_add(struct text *text, const struct redis_command *row)
 {
     text_printf(text, "%s / %s", row->en, row->ko);

@@ -1,12 +1,12 @@
 /*
- * Keyspace notifications: what happens to keys, as messages of Pub/Sub (notify.c of Redis 7.0).
- * notify-keyspace-events chooses which.
+ * Keyspace notifications, which publish changes to keys as Pub/Sub messages (notify.c of Redis
+ * 7.0). notify-keyspace-events selects which are sent.
  */
 #include <string.h>
 
 #include "sim/redis/commands/query.h"
 
-/* The letters of notify-keyspace-events; all but `n` and `m` are in A. */
+/* The letters of notify-keyspace-events. `A` includes all event classes except `n` and `m`. */
 #define CLASSES "g$lshzxetdn"
 #define PLACES  "KEm"
 #define IN_ALL  10u
@@ -30,8 +30,7 @@ const char *events_read(const char *words, char flags[EVENT_FLAGS_BYTES])
     return NULL;
 }
 
-/* --- saying it ----------------------------------------------------------------------------------
- */
+/* --- Publishing ------------------------------------------------------------------------------- */
 
 static void event_say(struct world *world, uint32_t id, char class, const char *event, uint32_t key)
 {
@@ -48,7 +47,7 @@ static void event_say(struct world *world, uint32_t id, char class, const char *
         text_add(&text, "__keyspace@");
         text_add_u64(&text, key_database(world, key));
         text_add(&text, "__:");
-        memcpy(channel + text.used, name.at, name.bytes); /* of any bytes */
+        memcpy(channel + text.used, name.at, name.bytes); /* A key name may contain any bytes. */
         channels_hear(world, id, (struct string){channel, (uint32_t)text.used + name.bytes},
                       string_of(event));
     }
@@ -62,10 +61,9 @@ static void event_say(struct world *world, uint32_t id, char class, const char *
     }
 }
 
-/* --- what it is called --------------------------------------------------------------------------
- */
+/* --- Event names ------------------------------------------------------------------------------ */
 
-/* Most events have the name of their command. */
+/* Most events are named after their command. These are the exceptions. */
 static const struct {
     const char *command, *event;
 } names[] = {
@@ -78,16 +76,16 @@ static const struct {
     {"SETNX", "set"},   {"ZINCRBY", "zincr"},  {"ZMPOP", "zpopmin"},    {"BITFIELD", "setbit"},
     {"BITOP", "set"},   {"GEOADD", "zadd"},    {"PFMERGE", "pfadd"}};
 
-/* Those that change two keys, or one end or the other: the edit says it. */
+/* Commands that change two keys or either end of a list, so the edit determines the event name. */
 static const char by_edit[] = " BLMOVE BLMPOP BRPOPLPUSH LMOVE LMPOP RPOPLPUSH SMOVE ";
-/* Those that only delete, whatever the key was. */
+/* Commands that emit only `del` when they delete a key, whatever its type. */
 static const char deletes[] =
     " BITOP GEORADIUS GEORADIUSBYMEMBER GEOSEARCHSTORE"
     " DEL EXPIRE EXPIREAT GETDEL GETEX PEXPIRE PEXPIREAT SDIFFSTORE SET SINTERSTORE "
     "SUNIONSTORE UNLINK ZDIFFSTORE ZINTERSTORE ZRANGESTORE ZUNIONSTORE ";
 
-/* Those that put another value in its place, or say nothing of single keys: that it went is no
- * event. */
+/* Commands that replace the key's value or do not report individual keys, so the deletion is not
+ * an event. */
 static const char replaces[] =
     " GEORADIUS GEORADIUSBYMEMBER GEOSEARCHSTORE"
     " FLUSHALL FLUSHDB SDIFFSTORE SINTERSTORE SORT SUNIONSTORE ZDIFFSTORE "
@@ -103,7 +101,8 @@ static bool is_in(const char *list, const char *name)
     return strstr(list, word) != NULL;
 }
 
-/* What was done to the value; `command`: NULL, a simulated client's or the master's. */
+/* Builds the event name for a change to a value. `command` is NULL if a simulated client or the
+ * master made the change. */
 static void value_words(struct text *text, const struct world *world,
                         const struct redis_command *command, const struct journal_entry *entry,
                         uint32_t position)
@@ -124,8 +123,7 @@ static void value_words(struct text *text, const struct world *world,
 static const char classes[] = {[OBJECT_STRING] = '$', [OBJECT_LIST] = 'l', [OBJECT_SET] = 's',
                                [OBJECT_ZSET] = 'z',   [OBJECT_HASH] = 'h', [OBJECT_STREAM] = 't'};
 
-/* --- what happened ------------------------------------------------------------------------------
- */
+/* --- Events for journal entries --------------------------------------------------------------- */
 
 enum object_type events_before(struct world *world, uint32_t id, const struct journal_entry *entry)
 {
@@ -136,7 +134,8 @@ enum object_type events_before(struct world *world, uint32_t id, const struct jo
                  : OBJECT_TYPES;
 }
 
-/* An edit of a stream names its event.  Deliveries have none. */
+/* Builds the event name for a stream edit. Returns false for delivery bookkeeping, which has no
+ * event. */
 static bool stream_words(struct text *event, const struct redis_command *command, enum edit_op op)
 {
     text_clear(event);
@@ -154,7 +153,7 @@ static void value_changed(struct world *world, uint32_t id, enum object_type bef
     struct text event = TEXT(words);
     value_words(&event, world, command, entry, position);
     char class = classes[key_type(world, keys, key_row(world, keys, entry->key))];
-    if (strcmp(words, "pfcount") == 0) /* it only kept its count */
+    if (strcmp(words, "pfcount") == 0) /* PFCOUNT only cached its count. */
         return;
     if (before == OBJECT_NONE)
         event_say(world, id, 'n', "new", entry->key);
@@ -164,7 +163,7 @@ static void value_changed(struct world *world, uint32_t id, enum object_type bef
         event_say(world, id, class, words, entry->key);
 }
 
-/* A command that takes the last element says first what it took. */
+/* A command that removes the last element emits its own event before `del`. */
 static void key_deleted(struct world *world, uint32_t id, enum object_type before,
                         const struct journal_entry *entry)
 {
@@ -182,8 +181,9 @@ static void key_deleted(struct world *world, uint32_t id, enum object_type befor
     event_say(world, id, 'g', "del", entry->key);
 }
 
-/* RENAME, MOVE and COPY build the new key from many entries, and have their events at the last.
- * That of RENAME and MOVE deletes the old key.  False: the entry is not of such a command. */
+/* RENAME, MOVE and COPY build the new key from several entries, and emit their events at the
+ * last one. For RENAME and MOVE, that entry deletes the old key. Returns false if the entry
+ * belongs to another command. */
 static bool key_copied(struct world *world, uint32_t id, enum object_type before,
                        const struct journal_entry *entry, uint32_t position)
 {

@@ -1,8 +1,7 @@
-/* Until when keys live (expire.c of Redis 7.0). */
+/* Implements the commands that set and read a key's TTL (expire.c of Redis 7.0). */
 #include "sim/redis/commands/query.h"
 
-/* --- EXPIRE and its three sisters ---------------------------------------------------------------
- */
+/* --- EXPIRE, PEXPIRE, EXPIREAT, PEXPIREAT ----------------------------------------------------- */
 
 enum { ONLY_NX = 1, ONLY_XX = 2, ONLY_GT = 4, ONLY_LT = 8 };
 
@@ -31,7 +30,7 @@ static bool options_read(struct query *query, unsigned *options)
     return why == NULL;
 }
 
-/* A key without an expire time never expires: GT never matches, LT always does. */
+/* A key without a TTL never expires, so GT never matches and LT always does. */
 static bool options_met(unsigned options, uint64_t has_ms, int64_t when_ms)
 {
     bool timed = has_ms != 0;
@@ -40,7 +39,8 @@ static bool options_met(unsigned options, uint64_t has_ms, int64_t when_ms)
            ((options & ONLY_LT) == 0 || !timed || when_ms < (int64_t)has_ms);
 }
 
-/* PEXPIRE, PTTL: in milliseconds.  EXPIREAT, EXPIRETIME: by the clock. */
+/* The P variants, such as PEXPIRE and PTTL, use milliseconds. EXPIREAT and EXPIRETIME use
+ * absolute times. */
 static bool in_ms(const struct query *query)
 {
     return query->row->name[0] == 'P';
@@ -51,7 +51,6 @@ static bool by_clock(const struct query *query)
            string_is(string_of(query->row->name + in_ms(query)), "EXPIRETIME");
 }
 
-/* Reads the moment of the second argument; false: the answer has the error. */
 void query_bad_expiry(struct query *query)
 {
     char name[16] = "";
@@ -107,8 +106,7 @@ void redis_persist(struct query *query)
     reply_integer(query->reply, had);
 }
 
-/* --- TTL and its three sisters ------------------------------------------------------------------
- */
+/* --- TTL, PTTL, EXPIRETIME, PEXPIRETIME ------------------------------------------------------- */
 
 void redis_ttl(struct query *query)
 {

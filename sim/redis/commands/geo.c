@@ -1,14 +1,17 @@
-/* Places as members of a sorted set: GEOADD, GEOPOS, GEOHASH, GEODIST (Redis 7.0). */
+/*
+ * Implements GEOADD, GEOPOS, GEOHASH and GEODIST, which store locations as members of a sorted set
+ * (Redis 7.0).
+ */
 #include "sim/redis/object/decimal.h"
 #include "sim/redis/commands/geo.h"
 
-#define HASH_BYTES 24u /* of its digits */
+#define HASH_BYTES 24u /* The buffer size for a geohash in decimal. */
 
 __extension__ typedef unsigned __int128 wide;
 
-/* --- numbers as text -------------------------------------------------------------------------- */
+/* --- Formatting numbers ----------------------------------------------------------------------- */
 
-/* Those too small for an exponent are 0 in all the decimals that are written here. */
+/* Subnormal numbers are treated as 0, because they round to 0 at every precision used here. */
 static struct decimal decimal_of_score(uint64_t score)
 {
     int32_t exponent = (int32_t)(score >> 52 & 0x7ff);
@@ -18,7 +21,7 @@ static struct decimal decimal_of_score(uint64_t score)
                             .infinite = exponent == 0x7ff};
 }
 
-/* As %f writes it. */
+/* Formats the number like %f. */
 static void six_decimals_add(struct text *text, uint64_t score)
 {
     struct decimal number = decimal_of_score(score);
@@ -73,7 +76,7 @@ void reply_distance(struct reply *reply, uint64_t meters, enum geohash_unit unit
 
 bool geo_point_read(struct query *query, uint32_t i, struct geohash_point *point)
 {
-    char words[700]; /* two numbers of 309 digits */
+    char words[700]; /* Room for two numbers of 309 digits. */
     struct text text = TEXT_CLEARED(words);
     if (!score_read(query->words[i], &point->longitude) ||
         !score_read(query->words[i + 1], &point->latitude))
@@ -96,9 +99,9 @@ bool geo_unit_read(struct query *query, uint32_t i, enum geohash_unit *unit)
     return query_refuse(query, "ERR unsupported unit provided. please use M, KM, FT, MI");
 }
 
-/* --- commands --------------------------------------------------------------------------------- */
+/* --- Commands --------------------------------------------------------------------------------- */
 
-/* It is a ZADD with geohashes as scores, also in the log. */
+/* GEOADD runs and is propagated as a ZADD with geohashes as scores. */
 void redis_geoadd(struct query *query)
 {
     struct message scratch = {0};
@@ -147,7 +150,7 @@ static bool member_point(const struct query *query, const struct object *zset, u
     return true;
 }
 
-/* And GEOHASH. */
+/* Also implements GEOHASH. */
 void redis_geopos(struct query *query)
 {
     bool hashes = query_is(query, 0, "GEOHASH");

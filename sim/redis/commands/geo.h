@@ -1,5 +1,6 @@
 /*
- * What the GEO commands share.  Where a function returns false, the answer has the error.
+ * Helpers shared by the GEO commands. A function that returns false has already replied with an
+ * error.
  */
 #ifndef SIM_REDIS_COMMANDS_GEO_H
 #define SIM_REDIS_COMMANDS_GEO_H
@@ -7,7 +8,7 @@
 #include "sim/redis/maths/geohash.h"
 #include "sim/redis/commands/zsets.h"
 
-/* Longitude and latitude, from the word `i` on. */
+/* Parses a longitude and a latitude, starting at argument `i`. */
 bool geo_point_read(struct query *query, uint32_t i, struct geohash_point *point);
 bool geo_unit_read(struct query *query, uint32_t i, enum geohash_unit *unit);
 void reply_point(struct reply *reply, struct geohash_point point);

@@ -1,11 +1,15 @@
-/* Members within a circle or a box: GEOSEARCH, GEORADIUS and their kin (Redis 7.0). */
+/*
+ * Implements GEOSEARCH, GEORADIUS and their variants, which find the members within a circle or a
+ * box (Redis 7.0).
+ */
 #include <string.h>
 
 #include "sim/redis/commands/geo.h"
 
-#define MEASURE_NS 100u /* CPU time for the distance of one member */
+#define MEASURE_NS 100u /* The CPU time to compute one member's distance. */
 
-/* The options that are one word, in the order of their names; then what other words said. */
+/* The single-word options, in the order of `names` in option_read, followed by the options that
+ * take arguments. */
 enum {
     WITH_DIST = 1,
     WITH_HASH = 2,
@@ -25,10 +29,10 @@ struct search {
     struct object *zset;
     struct geohash_shape shape;
     unsigned options;
-    int64_t most;    /* COUNT; 0: all */
-    uint32_t target; /* the word that names the key for the result; 0: it is the answer */
+    int64_t most;    /* COUNT, or 0 for no limit. */
+    uint32_t target; /* The index of the destination key argument, or 0 to reply with the result. */
     bool stores_distance;
-    bool modern; /* GEOSEARCH and GEOSEARCHSTORE */
+    bool modern; /* True for GEOSEARCH and GEOSEARCHSTORE. */
 };
 
 struct hit {
@@ -36,7 +40,7 @@ struct hit {
     uint64_t meters;
 };
 
-/* --- the words: where a function returns false or 0, the answer has the error ----------------- */
+/* --- Parsing, where a result of false or 0 means that an error has been sent ------------------ */
 
 static bool fails(const struct search *search, const char *error)
 {
@@ -70,7 +74,7 @@ static bool size_read(struct search *search, uint32_t i, bool is_box)
     return geo_unit_read(search->query, i + is_box + 1, &shape->unit);
 }
 
-/* FROMMEMBER, FROMLONLAT, BYRADIUS, BYBOX; returns how many words it took. */
+/* Parses FROMMEMBER, FROMLONLAT, BYRADIUS or BYBOX. Returns the number of arguments consumed. */
 static uint32_t shape_read(struct search *search, uint32_t i)
 {
     static const struct {
@@ -95,7 +99,7 @@ static uint32_t shape_read(struct search *search, uint32_t i)
     return fails(search, syntax_error);
 }
 
-/* Returns how many words it took. */
+/* Returns the number of arguments consumed. */
 static uint32_t option_read(struct search *search, uint32_t i)
 {
     static const char *const names[] = {"WITHDIST", "WITHHASH", "WITHCOORD", "ANY", "ASC", "DESC"};
@@ -140,7 +144,7 @@ static bool options_agree(const struct search *search)
     return why == NULL;
 }
 
-/* --- searching -------------------------------------------------------------------------------- */
+/* --- Searching -------------------------------------------------------------------------------- */
 
 static void hits_find(const struct search *search, struct vector *hits)
 {
@@ -166,8 +170,8 @@ static void hits_find(const struct search *search, struct vector *hits)
     }
 }
 
-/* A merge sort: those at the same distance stay as they were found.  The bits of distances are in
- * the order of the distances. */
+/* A stable merge sort, so members at the same distance keep their order. Distances are compared
+ * by their bit patterns, which sort in the same order. */
 static void hits_sort(struct hit *hits, struct hit *spare, uint32_t count, bool falls)
 {
     for (uint32_t width = 1; width < count; width *= 2) {
@@ -223,7 +227,7 @@ static void hits_store(const struct search *search, const struct hit *hits, uint
         query_changed(query, count);
 }
 
-/* `i`: the first word of the options. */
+/* `i` is the index of the first option. */
 static void search_run(struct search *search, uint32_t i)
 {
     struct query *query = search->query;
@@ -252,7 +256,7 @@ static void search_run(struct search *search, uint32_t i)
     (search->target != 0 ? hits_store : hits_reply)(search, hits, count);
 }
 
-/* And GEOSEARCHSTORE. */
+/* Also implements GEOSEARCHSTORE. */
 void redis_geosearch(struct query *query)
 {
     struct search search = {
@@ -261,7 +265,7 @@ void redis_geosearch(struct query *query)
         search_run(&search, search.target + 2);
 }
 
-/* And GEORADIUSBYMEMBER, which does not read its radius when there is no such key. */
+/* Also implements GEORADIUSBYMEMBER, which does not parse its radius if the key does not exist. */
 void redis_georadius(struct query *query)
 {
     struct search search = {.query = query};

@@ -1,4 +1,4 @@
-/* Commands on hashes, as sessions and carts use them (t_hash.c of Redis 7.0). */
+/* Implements the hash commands (t_hash.c of Redis 7.0). */
 #include "sim/redis/object/decimal.h"
 #include "sim/redis/commands/members.h"
 
@@ -8,8 +8,7 @@ static const struct dict_row *field_find(const struct query *query, const struct
     return hash == NULL ? NULL : dict_find(&query->world->region, &hash->dict, field);
 }
 
-/* --- writing -----------------------------------------------------------------------------------
- */
+/* --- Writing ---------------------------------------------------------------------------------- */
 
 /* HSET and HMSET. */
 void redis_hset(struct query *query)
@@ -71,7 +70,7 @@ void redis_hincrby(struct query *query)
     reply_integer(query->reply, number);
 }
 
-/* The log has the sum, as the value of an HSET. */
+/* The command is propagated as an HSET of the sum. */
 void redis_hincrbyfloat(struct query *query)
 {
     struct object *hash;
@@ -106,8 +105,7 @@ void redis_hincrbyfloat(struct query *query)
     reply_word(query->reply, words[3]);
 }
 
-/* --- reading -----------------------------------------------------------------------------------
- */
+/* --- Reading ---------------------------------------------------------------------------------- */
 
 static void value_reply(struct query *query, const struct dict_row *row)
 {
@@ -176,8 +174,7 @@ void redis_hgetall(struct query *query)
     query->cost_ns += (uint64_t)REPLY_ELEMENT_NS * count;
 }
 
-/* --- some of them ------------------------------------------------------------------------------
- */
+/* --- HSCAN and HRANDFIELD --------------------------------------------------------------------- */
 
 static struct string field_word(const struct region *region, const struct object *hash, uint32_t i,
                                 char digits[MEMBER_DIGITS])

@@ -1,12 +1,15 @@
-/* Commands that count different elements in a HyperLogLog: PFADD, PFCOUNT, PFMERGE (Redis 7.0). */
+/*
+ * Implements PFADD, PFCOUNT and PFMERGE, which count distinct elements with a HyperLogLog (Redis
+ * 7.0).
+ */
 #include "sim/redis/object/hyperloglog.h"
 #include "sim/redis/commands/query.h"
 
-#define REGISTERS_NS HLL_REGISTERS /* to read all of them */
+#define REGISTERS_NS HLL_REGISTERS /* The CPU time to read all registers. */
 
 static const char damaged[] = "INVALIDOBJ Corrupted HLL object detected";
 
-/* *value has no bytes when there is no such key.  False: the answer has the error. */
+/* *value is empty if the key does not exist. Returns false after an error reply. */
 static bool value_read(struct query *query, uint32_t i, struct string *value)
 {
     bool there;
@@ -26,7 +29,8 @@ static bool copy_make(struct query *query, struct string value, struct hll *copy
     return room != NULL;
 }
 
-/* A copy tells what it changes; the journal gets the elements. */
+/* Adds the elements to a copy to find out whether anything changes. The journal records the
+ * elements themselves. */
 void redis_pfadd(struct query *query)
 {
     struct region *region = &query->world->region;
@@ -53,7 +57,8 @@ void redis_pfadd(struct query *query)
     reply_integer(query->reply, changes != 0);
 }
 
-/* Of all keys of the command.  *first: the value of the first; *dense: one of them is. */
+/* Merges the registers of all the command's keys. Sets *first to the first key's value, and
+ * *dense if any value is dense. */
 static bool all_merge(struct query *query, uint8_t registers[HLL_REGISTERS], struct string *first,
                       bool *dense)
 {
@@ -73,8 +78,8 @@ static bool all_merge(struct query *query, uint8_t registers[HLL_REGISTERS], str
     return true;
 }
 
-/* The count is kept in the value, so the log and the replicas get this PFCOUNT.  The app was
- * promised nothing by it: it is none of its writes. */
+/* The count is cached in the value, so this PFCOUNT is propagated to the AOF and the replicas.
+ * It promises the app nothing, so it does not count as one of the app's writes. */
 static void count_keep(struct query *query)
 {
     struct store *store = store_at(query->world, query->id);

@@ -1,4 +1,4 @@
-/* Commands on keys, whatever they hold (db.c of Redis 7.0). */
+/* Implements the commands that work on keys of any type (db.c of Redis 7.0). */
 #include "sim/redis/key_use.h"
 #include "sim/redis/commands/query.h"
 
@@ -22,13 +22,13 @@ void redis_dbsize(struct query *query)
     reply_integer(query->reply, database_count(query_keys(query), query->visitor->database).keys);
 }
 
-/* DEL and UNLINK.  Those that are there stand in one command of the log: so a later one is looked
- * for before each is deleted. */
+/* Implements DEL and UNLINK. All deletions form one command in the AOF, so the last existing key
+ * is found first and gets the final entry. */
 void redis_del(struct query *query)
 {
     int64_t count = 0;
     uint32_t last = UINT32_MAX, key;
-    for (uint32_t i = 1; i < query->count; i++) /* keys whose time is over go by themselves */
+    for (uint32_t i = 1; i < query->count; i++) /* This lookup also removes expired keys. */
         if (query_row(query, query->words[i], &key) != NULL)
             last = key;
     for (uint32_t i = 1; i < query->count; i++)
@@ -69,7 +69,7 @@ static const char *encoding_of(const struct query *query, const struct key_row *
     return key_value_bytes(query->world, query_keys(query), row) <= EMBSTR_MOST ? "embstr" : "raw";
 }
 
-/* Keys share the objects of small numbers, unless eviction has to know each one's last use. */
+/* Keys share the objects of small integers, unless eviction has to track each key's accesses. */
 static int64_t references_of(const struct query *query, const struct key_row *row)
 {
     int64_t number;
@@ -155,7 +155,7 @@ void redis_object(struct query *query)
 #define SAMPLES     5u  /* OBJ_COMPUTE_SIZE_DEF_SAMPLES */
 #define ENTRY_ASKED 24u /* sizeof dictEntry */
 
-/* objectComputeSize counts the objects of small numbers, which all keys share, for each key. */
+/* objectComputeSize counts a shared small-integer object for every key that uses it. */
 static int64_t usage_of(struct query *query, const struct key_row *row, uint32_t key,
                         uint32_t samples)
 {

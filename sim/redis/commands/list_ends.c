@@ -1,6 +1,6 @@
 /*
- * Commands that take elements from the end of one of several lists, or move them to another, and
- * may wait for them (t_list.c of Redis 7.0).
+ * Implements the list commands that pop from one of several lists or move an element between lists,
+ * including the blocking variants (t_list.c of Redis 7.0).
  */
 #include "sim/net/payload.h"
 #include "sim/redis/commands/lists.h"
@@ -40,7 +40,7 @@ void elements_take(struct query *query, struct string name, const struct object 
         query_edit_number(query, name, left ? EDIT_LPOP : EDIT_RPOP, count, NULL, flags);
 }
 
-/* LEFT or RIGHT. */
+/* Parses LEFT or RIGHT. */
 static bool end_read(struct query *query, uint32_t i, bool *left)
 {
     *left = query_is(query, i, "LEFT");
@@ -49,17 +49,16 @@ static bool end_read(struct query *query, uint32_t i, bool *left)
     return query_refuse(query, syntax_error);
 }
 
-/* --- one of several lists ------------------------------------------------------------------------
- */
+/* --- Popping from one of several lists -------------------------------------------------------- */
 
 struct pop {
-    uint32_t first_key, keys; /* among the words */
+    uint32_t first_key, keys; /* The range of key arguments. */
     bool left;
-    bool one;      /* BLPOP: its element, and no array of them */
-    int64_t count; /* at most */
+    bool one;      /* Reply with a single element instead of an array, as BLPOP does. */
+    int64_t count; /* The maximum number of elements. */
 };
 
-/* In the log it is an LPOP or RPOP. */
+/* The command is propagated as LPOP or RPOP. */
 static void pop_from(struct query *query, const struct object *list, uint32_t key,
                      const struct pop *pop)
 {
@@ -83,7 +82,8 @@ static void pop_from(struct query *query, const struct object *list, uint32_t ke
     query_changed(query, count);
 }
 
-/* False: none of the lists is there; or an error was answered. */
+/* Pops from the first list that exists. Returns false if none exists, and true after any reply,
+ * including an error. */
 static bool pop_first(struct query *query, const struct pop *pop)
 {
     for (uint32_t i = pop->first_key; i < pop->first_key + pop->keys; i++) {
@@ -120,7 +120,7 @@ void redis_bpop(struct query *query)
         pop_or_wait(query, &pop, until_ns);
 }
 
-/* numkeys key ... LEFT|RIGHT [COUNT count], from the word `at` on. */
+/* Parses "numkeys key ... LEFT|RIGHT [COUNT count]", starting at argument `at`. */
 static bool pop_read(struct query *query, uint32_t at, struct pop *pop)
 {
     int64_t keys;
@@ -159,17 +159,16 @@ void redis_blmpop(struct query *query)
         pop_or_wait(query, &pop, until_ns);
 }
 
-/* --- from one list to another --------------------------------------------------------------------
- */
+/* --- Moving between lists --------------------------------------------------------------------- */
 
 struct move {
     bool out_left, in_left;
     bool waits;
     uint64_t until_ns;
-    uint32_t logged; /* words in the log, where it does not wait */
+    uint32_t logged; /* The number of arguments of the nonblocking form that is propagated. */
 };
 
-/* What leaves one list enters the other; both are one command of the log. */
+/* The pop and the push are propagated as one command. */
 static void element_move(struct query *query, const struct object *from, const struct move *move)
 {
     struct string moved = end_element(query, from, move->out_left);
@@ -188,7 +187,7 @@ static void element_move(struct query *query, const struct object *from, const s
     as_logged.words = logged;
     as_logged.count = move->logged;
     if (from->order.count == 1 && string_equals(logged[1], logged[2])) {
-        /* It never becomes empty, so the key keeps its time to live. */
+        /* The list never becomes empty, so the key keeps its TTL. */
         query_edit_number(&as_logged, logged[1], EDIT_LSET, 0, &moved, 0);
     } else {
         elements_take(&as_logged, logged[1], from, move->out_left, 1, ENTRY_MORE);

@@ -1,10 +1,11 @@
-/* Commands on one list (t_list.c of Redis 7.0). */
+/* Implements the commands that work on a single list (t_list.c of Redis 7.0). */
 #include "sim/redis/commands/lists.h"
 
-/* CPU time to compare an element: LPOS takes 2.1 ms for 100,000 of them. */
+/* The CPU time to compare an element. LPOS takes 2.1 ms for 100,000 elements. */
 #define LOOK_NS 20u
 
-/* A place from the end when negative; false: outside. */
+/* Converts an index, which counts from the end if negative, to a position. Returns false if it
+ * is out of range. */
 static bool place_of(const struct object *list, int64_t index, uint32_t *place)
 {
     uint32_t length = list->order.count;
@@ -14,8 +15,7 @@ static bool place_of(const struct object *list, int64_t index, uint32_t *place)
     return true;
 }
 
-/* --- putting in ----------------------------------------------------------------------------------
- */
+/* --- Inserting -------------------------------------------------------------------------------- */
 
 static void push(struct query *query, const struct object *list)
 {
@@ -34,7 +34,7 @@ void redis_push(struct query *query)
         push(query, list);
 }
 
-/* LPUSHX and RPUSHX: only where there is a list. */
+/* LPUSHX and RPUSHX only push to an existing list. */
 void redis_pushx(struct query *query)
 {
     struct object *list;
@@ -46,7 +46,7 @@ void redis_pushx(struct query *query)
         push(query, list);
 }
 
-/* The first place of an element; false: it is not there. */
+/* Finds the first position of an element. Returns false if it is absent. */
 static bool element_find(struct query *query, const struct object *list, struct string word,
                          uint32_t *place)
 {
@@ -109,8 +109,7 @@ void redis_lset(struct query *query)
     reply_status(query->reply, "OK");
 }
 
-/* --- reading -------------------------------------------------------------------------------------
- */
+/* --- Reading ---------------------------------------------------------------------------------- */
 
 void redis_llen(struct query *query)
 {
@@ -158,12 +157,13 @@ void redis_lrange(struct query *query)
  */
 
 struct search {
-    int64_t rank;  /* the first match that counts; from the end when negative */
-    int64_t count; /* of matches, 0 all; -1: one, which is no array */
-    int64_t most;  /* elements to look at, 0 all */
+    int64_t rank; /* The first match to report, counted from the end if negative. */
+    /* The number of matches, 0 for all, or -1 for a single reply that is not an array. */
+    int64_t count;
+    int64_t most; /* The maximum number of elements to compare, or 0 for all. */
 };
 
-/* A number that may not be negative, behind the name of its option. */
+/* Parses an option's nonnegative value, or replies with the error `negative`. */
 static bool option_read(struct query *query, uint32_t i, int64_t *number, const char *negative)
 {
     if (string_number(query_word(query, i), number) && *number >= 0)
@@ -197,7 +197,7 @@ static bool search_read(struct query *query, struct search *search)
     return true;
 }
 
-/* Answers the places that match; returns how many. */
+/* Replies with the matching positions, and returns their number. */
 static uint32_t search_run(struct query *query, const struct object *list,
                            const struct search *search)
 {
@@ -239,8 +239,7 @@ void redis_lpos(struct query *query)
     reply_array_end(query->reply, begun, list == NULL ? 0 : search_run(query, list, &search));
 }
 
-/* --- taking out ----------------------------------------------------------------------------------
- */
+/* --- Removing --------------------------------------------------------------------------------- */
 
 /* LPOP and RPOP. */
 void redis_pop(struct query *query)

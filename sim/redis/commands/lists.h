@@ -1,4 +1,4 @@
-/* What commands on lists share: the ends of a list. */
+/* Helpers shared by the list commands. */
 #ifndef SIM_REDIS_COMMANDS_LISTS_H
 #define SIM_REDIS_COMMANDS_LISTS_H
 
@@ -6,10 +6,11 @@
 #include "sim/redis/commands/query.h"
 
 struct string end_element(const struct query *query, const struct object *list, bool left);
-/* So many elements from a place on as an array; `back`: the last one first. */
+/* Replies with an array of `count` elements starting at `first`, in reverse order if `reverse`
+ * is set. */
 void elements_reply(struct query *query, const struct object *list, uint32_t first, uint32_t count,
                     bool back);
-/* So many elements go from an end; the key goes with the last one. */
+/* Removes `count` elements from one end, and deletes the key if none remain. */
 void elements_take(struct query *query, struct string name, const struct object *list, bool left,
                    uint32_t count, uint16_t flags);
 

@@ -1,4 +1,6 @@
-/* Keys and values as commands see them, and how they change them. */
+/*
+ * Helpers with which commands look up keys, parse arguments, send common errors and change values.
+ */
 #include "sim/redis/key_use.h"
 #include "sim/net/external_ports.h"
 #include "sim/redis/object/decimal.h"
@@ -24,15 +26,14 @@ uint64_t query_clock_ms(const struct query *query)
     return query->world->date_ms + query->world->now_ns / MS_NS;
 }
 
-/* What is before the run began is over at its beginning. */
+/* A time before the start of the simulation is clamped to its first millisecond. */
 uint64_t query_own_ms(const struct query *query, int64_t date_ms)
 {
     int64_t own_ms = date_ms - (int64_t)query->world->date_ms;
     return own_ms < 1 ? 1 : (uint64_t)own_ms;
 }
 
-/* --- reading -----------------------------------------------------------------------------------
- */
+/* --- Reading ---------------------------------------------------------------------------------- */
 
 struct key_row *query_row(struct query *query, struct string name, uint32_t *key)
 {
@@ -42,7 +43,7 @@ struct key_row *query_row(struct query *query, struct string name, uint32_t *key
     return number == UINT32_MAX ? NULL : change_lookup(query->world, query->id, number);
 }
 
-/* What INFO counts, and the clock of use that eviction goes by. */
+/* Updates INFO's hit and miss counters, and the key's access time for eviction. */
 static void note_use(struct query *query, struct key_row *row)
 {
     struct store *store = store_at(query->world, query->id);
@@ -84,8 +85,8 @@ bool query_number(struct query *query, uint32_t i, int64_t *number)
     return query_refuse(query, not_an_integer);
 }
 
-/* A number times 1000, up to the next whole one: Redis multiplies a long double, which has 64 bits
- * (getTimeoutFromObjectOrReply).  UINT64_MAX: it is too large. */
+/* Multiplies by 1000 and rounds up. Like Redis, it uses the 64-bit mantissa of a long double
+ * (getTimeoutFromObjectOrReply). Returns UINT64_MAX if the result is too large. */
 static uint64_t thousands_up(struct decimal number)
 {
     wide product = (wide)number.mantissa * 1000;
@@ -195,8 +196,7 @@ void reply_help(struct reply *reply, const char *const *lines)
         reply_status(reply, lines[i]);
 }
 
-/* --- changing ----------------------------------------------------------------------------------
- */
+/* --- Writing ---------------------------------------------------------------------------------- */
 
 uint32_t words_said_bytes(const struct string *words, uint32_t count)
 {

@@ -1,4 +1,4 @@
-/* HDEL, SREM and their kin (t_hash.c, t_set.c of Redis 7.0). */
+/* Implements HDEL, SREM and ZREM (t_hash.c, t_set.c of Redis 7.0). */
 #include "sim/redis/commands/members.h"
 
 static bool has(const struct query *query, const struct object *object, struct string word)
@@ -8,7 +8,7 @@ static bool has(const struct query *query, const struct object *object, struct s
                                       : dict_find(region, &object->dict, word) != NULL;
 }
 
-/* Does the command name all members?  It may name one twice. */
+/* Returns true if the command names every member. It may name a member twice. */
 static bool names_all(const struct query *query, const struct object *object)
 {
     struct region *region = &query->world->region;

@@ -1,5 +1,6 @@
 /*
- * Commands that hashes, sets and sorted sets have alike: HSCAN, HRANDFIELD, HDEL and their kin.
+ * Shared implementations of the commands that hashes, sets and sorted sets have in common, such as
+ * HSCAN, HRANDFIELD and HDEL.
  */
 #ifndef SIM_REDIS_COMMANDS_MEMBERS_H
 #define SIM_REDIS_COMMANDS_MEMBERS_H
@@ -7,43 +8,45 @@
 #include "sim/redis/object/members.h"
 #include "sim/redis/commands/query.h"
 
-/* How a type shows its member i of object_count. */
+/* Gives access to member `i` of a type, where `i` is below object_count. */
 struct member_view {
     struct string (*word)(const struct region *region, const struct object *object, uint32_t i,
                           char digits[MEMBER_DIGITS]);
-    /* The value or the score that belongs to it; NULL: the type has none. */
+    /* Replies with the member's value or score. NULL if the type has none. */
     void (*reply_value)(struct query *query, const struct object *object, uint32_t i);
 };
 
 /* --- scans.c -----------------------------------------------------------------------------------
  */
 
-/* HSCAN key cursor [MATCH pattern] [COUNT count].  A large object's members must keep to the order
- * of a dict (dict.h), so that none is missed while others come and go. */
+/* Implements HSCAN key cursor [MATCH pattern] [COUNT count]. A large object's members must be in
+ * the order of a dict (dict.h), so that none is missed while others are added and removed. */
 void members_scan(struct query *query, enum object_type type, const struct member_view *view);
 
-/* The cursor and options of a scan, for SCAN too.  False: the answer has the error. */
+/* The cursor and options of a scan, also used by SCAN. The parsers below return false after an
+ * error reply. */
 struct scan {
-    uint64_t cursor; /* so many are left to look at; 0 begins */
+    uint64_t cursor; /* The number of entries left to visit, or 0 to start. */
     uint32_t count;
-    struct string pattern; /* at NULL: all */
-    struct string type;    /* the same; SCAN alone has it */
+    struct string pattern; /* `at` is NULL to match everything. */
+    struct string type;    /* Only for SCAN. `at` is NULL to match every type. */
 };
 bool scan_cursor(struct query *query, uint32_t i, struct scan *scan);
-bool scan_options(struct query *query, uint32_t i, struct scan *scan); /* from the word i on */
+bool scan_options(struct query *query, uint32_t i, struct scan *scan); /* Starts at argument `i`. */
 
 /* --- random_members.c
  * -----------------------------------------------------------------------------------
  */
 
-/* HRANDFIELD key [count [WITHVALUES]]; `with`: that word, NULL when there is none. */
+/* Implements HRANDFIELD key [count [WITHVALUES]]. `with` is the name of that last option, or
+ * NULL if the command has none. */
 void members_draw(struct query *query, enum object_type type, const struct member_view *view,
                   const char *with);
 
 /* --- members.c ---------------------------------------------------------------------------------
  */
 
-/* HDEL, SREM, ZREM: the key goes with its last member. */
+/* Implements HDEL, SREM and ZREM. The key is deleted with its last member. */
 void members_remove(struct query *query, enum object_type type, enum edit_op op);
 
 #endif

@@ -1,4 +1,7 @@
-/* MEMORY STATS (object.c of Redis 7.0): the fields that the lab counts, in Redis's order. */
+/*
+ * Implements MEMORY STATS (object.c of Redis 7.0), with the fields that the simulator tracks, in
+ * Redis's order.
+ */
 #include "sim/redis/commands/query.h"
 
 #define ENTRY_BYTES  24u /* sizeof dictEntry */

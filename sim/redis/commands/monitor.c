@@ -1,6 +1,6 @@
 /*
- * MONITOR: an app hears each command that runs, of apps and of simulated clients
- * (replicationFeedMonitors of Redis 7.0, replication.c).  Passwords are left out.
+ * Implements MONITOR, which streams the commands of apps and simulated clients to an app
+ * (replicationFeedMonitors in replication.c of Redis 7.0). Passwords are redacted.
  */
 #include <string.h>
 
@@ -15,22 +15,22 @@ void redis_monitor(struct query *query)
         reply_error(query->reply, "ERR MONITOR isn't allowed for DENY BLOCKING client");
         return;
     }
-    if (visitor->connection != 0 && visitor->monitors == 0) { /* the visit of `tell` is over */
+    /* `tell` ends with this command, so it cannot monitor. */
+    if (visitor->connection != 0 && visitor->monitors == 0) {
         visitor->monitors = 1;
         store_at(query->world, query->id)->visitors.monitors++;
     }
     reply_status(query->reply, "OK");
 }
 
-/* --- a line -------------------------------------------------------------------------------------
- */
+/* --- Formatting a line ------------------------------------------------------------------------ */
 
 static void words_raw(struct reply *line, const char *words)
 {
     reply_raw(line, words, (uint32_t)strlen(words));
 }
 
-/* sdscatrepr */
+/* Quotes an argument as sdscatrepr does. */
 static void word_add(struct reply *line, struct string word)
 {
     static const char digits[] = "0123456789abcdef", special[] = "\\\"\n\r\t\a\b",
@@ -50,7 +50,7 @@ static void word_add(struct reply *line, struct string word)
     words_raw(line, "\"");
 }
 
-/* "+1339518083.107412 [0 127.0.0.1:60866]"; `connection` 0: `tell` */
+/* Appends a prefix such as "+1339518083.107412 [0 127.0.0.1:60866]". Connection 0 is `tell`. */
 static void head_add(struct reply *line, uint32_t id, uint32_t connection, uint32_t database,
                      bool scripted)
 {
@@ -82,7 +82,7 @@ static void head_add(struct reply *line, uint32_t id, uint32_t connection, uint3
     words_raw(line, words);
 }
 
-/* To all who listen. */
+/* Sends the line to all monitors. */
 static void line_send(struct reply *line, uint32_t id)
 {
     struct world *world = line->world;
@@ -98,10 +98,9 @@ static void line_send(struct reply *line, uint32_t id)
     reply_release(line);
 }
 
-/* --- commands -----------------------------------------------------------------------------------
- */
+/* --- Feeding commands ------------------------------------------------------------------------- */
 
-/* The first word that is a password, or a name that goes with one. */
+/* Returns the index of the first argument that is a password or its user name, or UINT32_MAX. */
 static uint32_t secret_from(const struct query *query)
 {
     if (string_is(query->words[0], "AUTH"))
@@ -128,7 +127,7 @@ void monitor_heard(const struct query *query)
     line_send(&line, query->id);
 }
 
-/* What a simulated client wrote is what the key holds now. */
+/* A simulated client's SET carries no text, so the key's current value is shown. */
 static struct string value_of(struct world *world, uint32_t id, const struct message *request)
 {
     const struct keyspace *keys = &store_at(world, id)->keys;

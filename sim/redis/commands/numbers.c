@@ -1,10 +1,11 @@
-/* Strings that are numbers: INCR and its sisters (t_string.c of Redis 7.0). */
+/* Implements INCR, DECR, INCRBY, DECRBY and INCRBYFLOAT (t_string.c of Redis 7.0). */
 #include "sim/redis/object/decimal.h"
 #include "sim/redis/commands/query.h"
 
 static const char not_a_float[] = "ERR value is not a valid float";
 
-/* Adds to the number that the key holds; `edit`: the log has the command as it was said. */
+/* Adds to the key's integer. With `edit`, the command is propagated exactly as the client sent
+ * it. */
 static void add(struct query *query, int64_t more, bool edit)
 {
     uint32_t key;
@@ -54,7 +55,8 @@ void redis_incrby(struct query *query)
         add(query, down ? -more : more, true);
 }
 
-/* The log has a SET: who reads it need not compute the same. */
+/* The command is propagated as SET, so that replaying it does not depend on floating-point
+ * arithmetic. */
 void redis_incrbyfloat(struct query *query)
 {
     char digits[DECIMAL_BYTES];

@@ -1,19 +1,21 @@
 /*
- * Members that are chosen at random: SPOP, SRANDMEMBER, HRANDFIELD (t_set.c, t_hash.c of
- * Redis 7.0).
+ * Implements the commands that choose random members: SPOP, SRANDMEMBER and HRANDFIELD (t_set.c,
+ * t_hash.c of Redis 7.0).
  *
- * What SPOP chose stands in the log as SREM, so replicas and a start need no luck.
+ * SPOP is propagated as SREM of the chosen members, so replicas and AOF replay get the same result.
  */
 #include "sim/redis/commands/members.h"
 
-#define DRAWS_MOST (1u << 20) /* of a negative count: an answer has to fit into the world */
+/* The limit for a negative count, because the reply has to fit into the world's memory. */
+#define DRAWS_MOST (1u << 20)
 
 static uint32_t draw_below(struct query *query, uint32_t bound)
 {
     return (uint32_t)stream_below(&store_at(query->world, query->id)->choices, bound);
 }
 
-/* `count` different numbers below `bound` (Floyd's way).  NULL: the region is full. */
+/* Draws `count` distinct numbers below `bound` with Floyd's algorithm. Returns NULL if the
+ * region is full. */
 static uint32_t *draw_several(struct query *query, uint32_t bound, uint32_t count)
 {
     struct message scratch = {0};
@@ -65,7 +67,7 @@ static void members_reply(struct query *query, const struct object *object,
     query->cost_ns += (uint64_t)REPLY_ELEMENT_NS * count;
 }
 
-/* How many, and whether with their values. */
+/* Parses the count, and whether values are included. */
 static bool wanted_read(struct query *query, const char *with, int64_t *wanted, bool *is_with)
 {
     *is_with = query->count == 4 && with != NULL && query_is(query, 3, with);
@@ -102,7 +104,7 @@ void members_draw(struct query *query, enum object_type type, const struct membe
 /* --- SPOP --------------------------------------------------------------------------------------
  */
 
-/* Replies with the members and removes them; the log has their names. */
+/* Replies with the members and removes them. The AOF records their names. */
 static void pop(struct query *query, const struct object *set, uint32_t *draws, uint32_t count)
 {
     struct message scratch = {0};

@@ -1,4 +1,4 @@
-/* Parts of strings: APPEND, SETRANGE, GETRANGE (t_string.c of Redis 7.0). */
+/* Implements the substring commands APPEND, SETRANGE and GETRANGE (t_string.c of Redis 7.0). */
 #include "sim/redis/commands/query.h"
 
 /* proto-max-bulk-len */
@@ -46,7 +46,8 @@ void redis_setrange(struct query *query)
     reply_integer(query->reply, end > value.bytes ? end : value.bytes);
 }
 
-/* GETRANGE and SUBSTR.  An end before the first byte is the first byte, unlike that of LRANGE. */
+/* Implements GETRANGE and SUBSTR. Unlike in LRANGE, an end before the start of the value is
+ * clamped to the first byte. */
 void redis_getrange(struct query *query)
 {
     struct string value;

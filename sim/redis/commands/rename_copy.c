@@ -1,8 +1,9 @@
 /*
- * Another key gets a value: RENAME, RENAMENX, COPY, MOVE (db.c of Redis 7.0).
+ * Implements RENAME, RENAMENX, COPY and MOVE (db.c of Redis 7.0).
  *
- * It is made anew by edits, so that a log, a replica and a start need nothing else.  All of them
- * belong to one command, which stands in the log as the client said it.
+ * The destination's value is rebuilt with ordinary edits, so the AOF, replication and loading need
+ * no special support. All of those edits belong to one command, which is logged as the client sent
+ * it.
  */
 #include "sim/redis/commands/streams.h"
 
@@ -22,7 +23,7 @@ static void object_give(struct query *query, const struct object *object, struct
     }
 }
 
-/* With its time to live.  flags: of the last entry. */
+/* Copies a value together with its TTL. `flags` applies to the last entry. */
 static void value_give(struct query *query, const struct key_row *row, struct string to,
                        uint16_t flags)
 {
@@ -83,7 +84,7 @@ static bool options_read(struct query *query, bool *replace, uint32_t *database)
     return true;
 }
 
-/* False: there is no such key, or `to` is there and has to stay. */
+/* Returns false if the source does not exist, or if `to` exists and must not be replaced. */
 static bool copied(struct query *query, struct string to, uint32_t database, bool replace,
                    uint16_t flags)
 {

@@ -1,10 +1,12 @@
-/* Which keys there are: KEYS, SCAN, RANDOMKEY (db.c of Redis 7.0). */
+/* Implements KEYS, SCAN and RANDOMKEY (db.c of Redis 7.0). */
 #include "sim/engine/minmax.h"
 #include "sim/redis/commands/members.h"
 
-#define LOOK_NS    200u       /* at a key of a large table, which is not in the CPU's cache */
-#define LOOKS_MOST (1u << 16) /* of a SCAN where few numbers have a key */
-#define DRAWS_MOST 100u       /* of keys whose time is over */
+/* The CPU time to visit a key in a large table, which is not in the CPU cache. */
+#define LOOK_NS 200u
+/* Limits the empty slots that one SCAN visits in a sparse keyspace. */
+#define LOOKS_MOST (1u << 16)
+#define DRAWS_MOST 100u /* Limits the draws that hit an expired key or another database. */
 
 static bool is_selected(const struct query *query, uint32_t key)
 {
@@ -53,8 +55,9 @@ void redis_keys(struct query *query)
 /* --- SCAN ----------------------------------------------------------------------------------------
  */
 
-/* The row of the first key from *key on that may be there; *key becomes its number.  NULL: there is
- * none, or it looked for long, and goes on at *key; 0: at the end. */
+/* Finds the first key from *key onward that may exist, sets *key to its number, and returns its
+ * row. Returns NULL if there is none, with *key set to 0, or if the search took too long, with
+ * *key set to where it must continue. */
 static const struct key_row *row_from(const struct query *query, uint32_t *key, uint32_t *looks)
 {
     struct keyspace *keys = query_keys(query);
@@ -89,8 +92,8 @@ static bool scan_wants(struct query *query, const struct scan *scan, uint32_t ke
     return scan->type.at == NULL || string_is(scan->type, object_kinds[type]->name);
 }
 
-/* The cursor is the number of the next key.  Keys are numbered once and for all, so none is missed
- * that is there all the time, and none comes twice. */
+/* The cursor is the number of the next key. Key numbers never change, so a key that exists
+ * throughout the scan is never missed, and no key is returned twice. */
 void redis_scan(struct query *query)
 {
     char numbered[KEY_NAME_BYTES];
@@ -108,7 +111,7 @@ void redis_scan(struct query *query)
             count++;
         }
     }
-    if (scan.count == 0) /* is there another one? */
+    if (scan.count == 0) /* Check whether another key follows. */
         row_from(query, &next, &looks);
     reply_array(query->reply, 2);
     reply_number_word(query->reply, next);
@@ -121,7 +124,8 @@ void redis_scan(struct query *query)
 /* --- RANDOMKEY -----------------------------------------------------------------------------------
  */
 
-/* Where few rows of the table have a key, or one of this database, a draw may hit none. */
+/* Picks a random key. If few rows hold a key of this database, the random draws may all miss, so
+ * it falls back to a linear search. */
 static uint32_t draw(struct query *query)
 {
     struct keyspace *keys = query_keys(query);

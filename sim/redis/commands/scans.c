@@ -1,14 +1,14 @@
 /*
- * HSCAN, SSCAN and ZSCAN: all members, some at a time (scanGenericCommand of Redis 7.0).
+ * Implements HSCAN, SSCAN and ZSCAN (scanGenericCommand of Redis 7.0).
  *
- * A cursor says how many members are left: they are looked at from the last to the first, so none
- * that stays is missed (dict.h).
+ * The cursor is the number of members left to visit. Members are visited from the last to the
+ * first, so a member that exists throughout the scan is never missed (dict.h).
  */
 #include "sim/redis/commands/members.h"
 
 #define COUNT_USUAL 10u
 
-/* As strtoul reads it: -1 is the largest number. */
+/* The cursor is parsed as strtoul would, so -1 is the largest number. */
 bool scan_cursor(struct query *query, uint32_t i, struct scan *scan)
 {
     struct string word = query_word(query, i);
@@ -75,7 +75,8 @@ void members_scan(struct query *query, enum object_type type, const struct membe
     uint32_t all = object == NULL ? 0 : object_count(object);
     uint32_t from = scan.cursor == 0 || scan.cursor > all ? all : (uint32_t)scan.cursor;
     uint32_t seen = scan.count < from ? scan.count : from;
-    bool at_once = object == NULL || object->large == 0; /* what is small comes whole */
+    /* A small object is returned in one call. */
+    bool at_once = object == NULL || object->large == 0;
     reply_array(query->reply, 2);
     reply_number_word(query->reply, at_once ? 0 : from - seen);
     uint32_t begun = reply_array_begin(query->reply);

@@ -1,4 +1,7 @@
-/* A script runs: which of its commands are refused, and what it costs (script.c of Redis 7.0). */
+/*
+ * Runs a Lua script, checks which of its commands are allowed, and charges its CPU time (script.c
+ * of Redis 7.0).
+ */
 #include <string.h>
 
 #include "sim/redis/commands/unsupported.h"
@@ -6,28 +9,31 @@
 
 #define START_NS       2000u
 #define INSTRUCTION_NS 7u
-#define HOLDS_NS       (100 * US_NS) /* a script that takes longer is answered behind that time */
-/* A script counts as endless beyond these: instructions of Lua, and the work of its commands in
- * nanoseconds of CPU time, to which each byte of their words and answers adds WORK_OF_BYTE. */
+/* A script that takes longer stalls the main thread, and its reply is sent after the stall. */
+#define HOLDS_NS (100 * US_NS)
+/* A script is considered endless when it exceeds either limit: its Lua instructions, or the work
+ * of its commands. Work is nanoseconds of CPU time, plus WORK_PER_BYTE for each byte of the
+ * commands' arguments and replies. */
 #define INSTRUCTIONS_MOST 100000000u
 #define WORK_MOST         (2 * SECOND_NS)
 #define WORK_OF_BYTE      8u
-#define LOG_NOTICE        2 /* loglevel */
+#define LOG_NOTICE        2 /* The default loglevel. */
 
 struct run {
     struct query *query;
-    struct redis_client_state visitor; /* the script's own client: its SELECT is not its caller's */
-    struct reply reply;                /* of its last command */
-    unsigned flags;                    /* enum script_flag */
-    unsigned repl;                     /* enum script_repl */
+    /* The script's own client, so that its SELECT does not affect the caller. */
+    struct redis_client_state visitor;
+    struct reply reply; /* The reply to the script's last command. */
+    unsigned flags;     /* enum script_flag */
+    unsigned repl;      /* enum script_repl */
     uint32_t slot;
     bool wrote;
     uint64_t ns, work;
 };
 
-/* --- why not ---------------------------------------------------------------------------------- */
+/* --- Reasons to reject a command -------------------------------------------------------------- */
 
-/* Whether the list has the command; of a subcommand, its command. */
+/* Returns true if the list contains the command or, for a subcommand, its parent. */
 static bool is_among(const struct redis_command *row, const char *list)
 {
     char name[32] = " ";
@@ -49,7 +55,8 @@ static bool is_forbidden(const struct redis_command *row)
                           " WATCH "));
 }
 
-/* Once a script has written, it may go on: half of it must not stay. */
+/* Once a script has written, its further writes are allowed, because it must not be left half
+ * done. */
 static const char *write_refusal(const struct run *run, unsigned flags, struct text *room)
 {
     struct world *world = run->query->world;
@@ -126,7 +133,7 @@ static const char *call_refusal(struct run *run, struct query *call, struct text
     return store_at(call->world, call->id)->cluster != 0 ? cluster_refusal(run, call) : NULL;
 }
 
-/* --- what the engine asks --------------------------------------------------------------------- */
+/* --- Callbacks for the engine ----------------------------------------------------------------- */
 
 static void call_run(struct run *run, const struct string *words, uint32_t count)
 {
@@ -166,7 +173,7 @@ static struct script_bytes host_call(void *user, const struct script_bytes *said
         return (struct script_bytes){NULL, 0};
     struct string *words = arena_at(region, at);
     char *to = (char *)(words + count);
-    for (uint32_t i = 0; i < count; i++) { /* each gets its NUL */
+    for (uint32_t i = 0; i < count; i++) { /* Copy each argument with a terminating NUL. */
         if (said[i].bytes != 0)
             memcpy(to, said[i].at, said[i].bytes);
         to[said[i].bytes] = '\0';
@@ -214,7 +221,7 @@ static struct script_job job_of(const struct query *query, const struct script *
     return job;
 }
 
-/* --- a script --------------------------------------------------------------------------------- */
+/* --- Running a script ------------------------------------------------------------------------- */
 
 bool script_compiles(struct query *query, const struct script *script)
 {
@@ -226,7 +233,7 @@ bool script_compiles(struct query *query, const struct script *script)
     return query_refuse(query, "ERR This build of the lab has no Lua, so it cannot run scripts");
 }
 
-/* The other refusals for a #! line come from script_command_flags. */
+/* The other checks for a #! line result from script_command_flags. */
 static const char *start_refusal(const struct query *query, unsigned flags, bool read_only)
 {
     if ((flags & SCRIPT_NO_CLUSTER) != 0 && store_at(query->world, query->id)->cluster != 0)
@@ -236,7 +243,7 @@ static const char *start_refusal(const struct query *query, unsigned flags, bool
     return NULL;
 }
 
-/* The script raised or returned the error of its last command. */
+/* Returns true if the script raised or returned the error of its last command. */
 static bool passes_error_on(const struct run *run, uint32_t begun)
 {
     const struct reply *reply = run->query->reply;
@@ -260,7 +267,8 @@ static void job_run(struct run *run, struct script_job *job)
     if (!store_is_up(query->world, query->id))
         return;
     scripts->random = job->random;
-    store->extra_ns = extra_ns; /* the time of its commands is part of its own */
+    /* The time of its commands is charged as part of the script's own. */
+    store->extra_ns = extra_ns;
     if (end == SCRIPT_ENDLESS) {
         store->tools.stuck = STUCK_NEW;
         scripts->stuck = (struct stuck_script){.wrote = run->wrote, .line = job->line};
@@ -295,7 +303,7 @@ void script_run(struct query *query, const struct script *script, uint32_t keys,
                       .flags = script->flags | (read_only ? SCRIPT_NO_WRITES : 0u),
                       .repl = SCRIPT_REPL_AOF | SCRIPT_REPL_REPLICA,
                       .slot = cluster_query_slot(query)};
-    run.visitor.multi = MULTI_RUNS; /* no command of it waits */
+    run.visitor.multi = MULTI_RUNS; /* A script's commands never block. */
     struct script_job job = job_of(query, script);
     job.words = words;
     job.keys = keys;

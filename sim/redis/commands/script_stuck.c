@@ -1,13 +1,14 @@
 /*
- * A script that does not end.  The engine stopped it at its limit; the store goes on as if it still
- * ran: its core is busy, no cron runs, and what the script wrote reaches no file and no replica.
- * After busy-reply-threshold clients get -BUSY (scriptInterrupt of Redis 7.0).
+ * Simulates a script that never ends. The engine has stopped it at its limit, but the server
+ * behaves as if it were still running: its core is busy, cron does not run, and the script's writes
+ * reach no file and no replica. After busy-reply-threshold, clients receive -BUSY (scriptInterrupt
+ * of Redis 7.0).
  */
 #include <string.h>
 
 #include "sim/redis/commands/scripts.h"
 
-#define SPIN_NS (5 * MS_NS) /* between two looks at the clock and the connections */
+#define SPIN_NS (5 * MS_NS) /* The interval between checks of the clock and the connections. */
 
 const char script_busy[] =
     "BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE.";
@@ -49,7 +50,7 @@ void stuck_begins(struct query *query)
     query_wait_script(query);
 }
 
-/* --- meanwhile -------------------------------------------------------------------------------- */
+/* --- While the script runs -------------------------------------------------------------------- */
 
 bool stuck_allows(const struct query *query)
 {
@@ -85,14 +86,14 @@ bool stuck_spins(struct world *world, uint32_t id)
                    " milliseconds. You can try killing the script using the SCRIPT KILL command.",
                    ms);
         store->tools.stuck = STUCK_BUSY;
-        store->busy = BUSY_TURN;  /* the turn sends the answers */
-        waiting_go_on(world, id); /* of `tell` */
+        store->busy = BUSY_TURN;  /* The loop iteration sends the replies. */
+        waiting_go_on(world, id); /* Resume the waiting `tell` commands. */
     }
     store->extra_ns += store->tools.stuck == STUCK_BUSY ? cpu_cost_ns(world, id, SPIN_NS) : 0;
     return true;
 }
 
-/* --- its end ---------------------------------------------------------------------------------- */
+/* --- Killing the script ----------------------------------------------------------------------- */
 
 void redis_script_kill(struct query *query)
 {
@@ -116,7 +117,7 @@ static struct reply reply_kept(struct world *world, const struct stuck_script *s
                           stuck->visitor.protocol};
 }
 
-/* A transaction runs to its end, even when its client has left. */
+/* An enclosing transaction runs to its end, even if its client has disconnected. */
 void stuck_ends(struct world *world, uint32_t id)
 {
     struct store *store = store_at(world, id);

@@ -1,10 +1,10 @@
-/* EVAL and SCRIPT: the cache of scripts, and their #! line (eval.c of Redis 7.0). */
+/* Implements EVAL and SCRIPT, including the script cache and the #! line (eval.c of Redis 7.0). */
 #include "sim/redis/commands/scripts.h"
 
 #include <string.h>
 
 #define BUSY_MS         5000u /* busy-reply-threshold */
-#define CACHE_ROW_BYTES 104u  /* its name, dictEntry, luaScript and the text's robj */
+#define CACHE_ROW_BYTES 104u  /* The script's name, dictEntry, luaScript and the source's robj. */
 
 struct scripts *scripts_of(struct world *world, uint32_t id)
 {
@@ -55,9 +55,9 @@ void scripts_forget(struct world *world, uint32_t id)
     arena_give(&world->region, store_at(world, id)->tools.scripts, sizeof(struct scripts));
 }
 
-/* --- the #! line ------------------------------------------------------------------------------ */
+/* --- The #! line ------------------------------------------------------------------------------ */
 
-/* Takes what comes before the first of these characters out of `rest`. */
+/* Removes and returns the part of `rest` before the first of these characters. */
 static struct string piece_take(struct string *rest, const char *ends)
 {
     struct string piece = {rest->at, 0};
@@ -68,7 +68,7 @@ static struct string piece_take(struct string *rest, const char *ends)
     return piece;
 }
 
-/* False: *wrong is no flag. */
+/* Returns false if a flag is unknown, and sets *invalid to it. */
 static bool flags_read(struct string list, unsigned *flags, struct string *wrong)
 {
     static const char *const names[] = {"no-writes", "allow-oom", "allow-stale", "no-cluster",
@@ -86,7 +86,7 @@ static bool flags_read(struct string list, unsigned *flags, struct string *wrong
     return true;
 }
 
-/* NULL, or an error in which {0} stands for *wrong. */
+/* Returns NULL, or an error message in which {0} stands for *invalid. */
 static const char *script_read(struct string text, struct script *script, struct string *wrong)
 {
     script->text = *wrong = text;
@@ -114,9 +114,9 @@ static const char *script_read(struct string text, struct script *script, struct
     return NULL;
 }
 
-/* --- the cache -------------------------------------------------------------------------------- */
+/* --- The cache -------------------------------------------------------------------------------- */
 
-/* By its SHA-1, in small or capital letters. */
+/* Finds a script by its SHA-1, ignoring case. */
 static bool script_find(const struct query *query, struct string sha, struct script *script)
 {
     const struct scripts *scripts = scripts_if(query->world, query->id);
@@ -133,7 +133,7 @@ static bool script_find(const struct query *query, struct string sha, struct scr
     return script_read(text, script, &sha) == NULL;
 }
 
-/* False: it is no script, and the answer says why. */
+/* Compiles and caches a script. If it is invalid, replies with an error and returns false. */
 static bool script_load(struct query *query, struct string text, struct script *script)
 {
     struct region *region = &query->world->region;
@@ -160,7 +160,7 @@ static bool script_load(struct query *query, struct string text, struct script *
     return true;
 }
 
-/* --- commands --------------------------------------------------------------------------------- */
+/* --- Commands --------------------------------------------------------------------------------- */
 
 static bool is_by_sha(const struct query *query)
 {
@@ -194,7 +194,7 @@ void redis_eval(struct query *query)
     static const char unknown[] = "NOSCRIPT No matching script. Please use EVAL.";
     struct script script;
     int64_t keys;
-    monitor_heard(query); /* before the commands that it calls */
+    monitor_heard(query); /* MONITOR shows EVAL before the commands that it calls. */
     if (is_by_sha(query) && query->words[1].bytes != SHA1_HEX_BYTES) {
         reply_error(query->reply, unknown);
         return;

@@ -1,16 +1,15 @@
 /*
- * Commands that look after the server: its files, its end, all of its keys, DEBUG (rdb.c, aof.c,
- * db.c, debug.c of Redis 7.0).
+ * Implements the server administration commands for persistence, shutdown, flushing and DEBUG
+ * (rdb.c, aof.c, db.c, debug.c of Redis 7.0).
  */
 #include "sim/redis/commands/tracking.h"
 
 static const char busy_saving[] = "ERR Background save already in progress";
 static const char failed[] = "ERR";
 
-/* --- files -------------------------------------------------------------------------------------
- */
+/* --- Persistence ------------------------------------------------------------------------------ */
 
-/* The main thread saves now; an app hears of it when that is done. */
+/* Saves on the main thread. An app gets its reply when the save has finished. */
 static bool save_now(struct query *query, enum save_order order)
 {
     struct store *store = store_at(query->world, query->id);
@@ -38,8 +37,9 @@ void redis_bgsave(struct query *query)
         reply_error(query->reply, syntax_error);
     } else if (child_saves(query->world, query->id)) {
         reply_error(query->reply, busy_saving);
+        /* A snapshot must not contain half a transaction. */
     } else if ((store->children[0].type == CHILD_AOF && schedule) ||
-               query->visitor->multi == MULTI_RUNS) { /* no snapshot has half of a transaction */
+               query->visitor->multi == MULTI_RUNS) {
         store->bgsave_scheduled = 1;
         reply_status(query->reply, "Background saving scheduled");
     } else if (store->children[0].type == CHILD_AOF) {
@@ -73,10 +73,10 @@ void redis_lastsave(struct query *query)
     reply_integer(query->reply, (int64_t)(date_s + store_at(query->world, query->id)->lastsave_s));
 }
 
-/* --- its end -----------------------------------------------------------------------------------
- */
+/* --- Shutdown --------------------------------------------------------------------------------- */
 
-/* Bits of enum shutdown, and ABORT; false: there is no such word. */
+/* Parses the options into bits of enum shutdown, plus ABORT. Returns false for an unknown
+ * option. */
 static bool shutdown_read(const struct query *query, unsigned *how)
 {
     static const char *const names[] = {"NOSAVE", "SAVE", "NOW", "FORCE", "ABORT"};
@@ -91,7 +91,7 @@ static bool shutdown_read(const struct query *query, unsigned *how)
     return true;
 }
 
-/* A process that ends says nothing more: redis-cli sees that the connection is closed. */
+/* A process that exits sends no reply, so redis-cli only sees the connection close. */
 void redis_shutdown(struct query *query)
 {
     enum { ABORT = 16, BOTH = SHUTDOWN_NOSAVE | SHUTDOWN_SAVE };
@@ -105,7 +105,8 @@ void redis_shutdown(struct query *query)
         store->exit_how = how;
         store->wants |= WANT_EXIT;
         store->visitors.ends = query->visitor->connection;
-        if (store->loading != LOADING_NO) /* half of the data must not take the place of all */
+        /* Partly loaded data must not be saved over the full dataset. */
+        if (store->loading != LOADING_NO)
             life_exit(query->world, query->id, 0);
     } else if (life_shutdown_abort(query->world, query->id)) {
         reply_status(query->reply, "OK");
@@ -127,10 +128,10 @@ void shutdown_failed(struct world *world, uint32_t id)
     reply_release(&reply);
 }
 
-/* --- all keys ----------------------------------------------------------------------------------
- */
+/* --- Flushing --------------------------------------------------------------------------------- */
 
-/* Other databases have keys: as DEL of each key of this one, in the words of FLUSHDB. */
+/* Flushes one database while others have keys. Each key is deleted individually, but the command
+ * is logged as FLUSHDB. */
 static void database_flush(struct query *query, uint32_t left)
 {
     const struct key_row *row;
@@ -146,7 +147,7 @@ static void database_flush(struct query *query, uint32_t left)
     }
 }
 
-/* FLUSHALL and FLUSHDB */
+/* Implements FLUSHALL and FLUSHDB. */
 void redis_flushall(struct query *query)
 {
     bool all = string_is(query->words[0], "FLUSHALL");
@@ -167,8 +168,8 @@ void redis_flushall(struct query *query)
             "ERR FLUSHDB would delete over a million counted keys one by one; use FLUSHALL");
         return;
     }
-    if (all &&
-        child_saves(query->world, query->id)) /* flushAllDataAndResetRDB; FLUSHDB leaves it */
+    /* As in flushAllDataAndResetRDB. FLUSHDB lets the child continue. */
+    if (all && child_saves(query->world, query->id))
         child_kill(query->world, query->id);
     if (all && save_rules_on(query->world, query->id))
         save_now(query, SAVE_OF_FLUSHALL);
@@ -177,7 +178,7 @@ void redis_flushall(struct query *query)
 
 /* --- DEBUG ------------------------------------------------------------------------------------ */
 
-/* SLEEP SECONDS: with up to three decimals. */
+/* DEBUG SLEEP seconds, with up to three decimals. */
 static void debug_sleep(struct query *query)
 {
     const char *c = query->words[2].at;
@@ -192,7 +193,7 @@ static void debug_sleep(struct query *query)
     reply_status(query->reply, "OK");
 }
 
-/* POPULATE COUNT [PREFIX [SIZE]]: keys that no log and no counter hears of. */
+/* DEBUG POPULATE count [prefix [size]] creates keys that bypass the AOF and the change counter. */
 static void debug_populate(struct query *query)
 {
     struct world *world = query->world;
@@ -204,7 +205,8 @@ static void debug_populate(struct query *query)
         return;
     }
     aof_break(world, query->id);
-    if (query->count > 3 && count <= KEY_NUMBER_MASK) /* key:N has its number in its name */
+    /* The default name, key:N, contains its number and needs no name table entry. */
+    if (query->count > 3 && count <= KEY_NUMBER_MASK)
         key_names_expect(world, (uint32_t)count);
     for (int64_t i = 0; i < count && world->region.full == 0; i++) {
         struct text text = TEXT(name), words_of_value = TEXT(value);
@@ -235,7 +237,7 @@ void redis_debug(struct query *query)
         reply_wrong_words(query);
 }
 
-/* Nobody can load one. */
+/* Functions cannot be loaded, so there is nothing to flush. */
 void redis_function_flush(struct query *query)
 {
     if (query->count > 3 ||

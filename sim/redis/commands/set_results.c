@@ -1,20 +1,21 @@
 /*
- * SMEMBERS, SINTER, SUNION, SDIFF, what stores their result, and SINTERCARD (t_set.c of Redis 7.0).
+ * Implements SMEMBERS, SINTER, SUNION, SDIFF, their STORE variants, and SINTERCARD (t_set.c of
+ * Redis 7.0).
  */
 #include "sim/redis/commands/members.h"
 
-#define CHECK_NS 30u /* CPU time to look for a member in a set */
+#define CHECK_NS 30u /* The CPU time to look up a member in a set. */
 
-/* The sets that a command names. */
+/* One of the input sets of a command. */
 struct source {
-    struct object *set; /* NULL: there is no such key */
+    struct object *set; /* NULL if the key does not exist. */
 };
 struct sources {
     struct source *at;
     uint32_t count;
 };
 
-/* False: one is of another type, and the answer says so. */
+/* If a key has another type, replies with an error and returns false. */
 static bool sources_read(struct query *query, uint32_t first, uint32_t count,
                          struct sources *sources)
 {
@@ -57,10 +58,9 @@ static bool in_others(struct query *query, const struct sources *sources, struct
     return false;
 }
 
-/* --- results -----------------------------------------------------------------------------------
- */
+/* --- Set operations --------------------------------------------------------------------------- */
 
-/* At most `most` members: those of the smallest set that are in all others. */
+/* Collects up to `limit_count` members of the smallest set that are also in all the others. */
 static void intersect(struct query *query, const struct sources *sources, uint32_t most,
                       struct object *result)
 {
@@ -99,8 +99,7 @@ static void unite(struct query *query, const struct sources *sources, struct obj
     }
 }
 
-/* --- what becomes of them ----------------------------------------------------------------------
- */
+/* --- Replying and storing --------------------------------------------------------------------- */
 
 static void result_reply(struct query *query, const struct object *result)
 {
@@ -112,7 +111,7 @@ static void result_reply(struct query *query, const struct object *result)
     query->cost_ns += (uint64_t)REPLY_ELEMENT_NS * count;
 }
 
-/* Whatever the key held before is gone. */
+/* Replaces whatever the destination key held before. */
 static void result_store(struct query *query, const struct object *result)
 {
     struct message scratch = {0};
@@ -133,11 +132,11 @@ static void result_store(struct query *query, const struct object *result)
     query_changed(query, 1);
 }
 
-/* SINTER, SUNION, SDIFF and their STORE forms. */
+/* Implements SINTER, SUNION, SDIFF and their STORE variants. */
 void redis_sinter(struct query *query)
 {
     struct string name = string_of(query->row->name);
-    bool stores = name.bytes > 6; /* SINTERSTORE */
+    bool stores = name.bytes > 6; /* The STORE variants have longer names. */
     uint32_t first = stores ? 2 : 1;
     struct object result = {.type = OBJECT_SET};
     object_limit(query->world, query_keys(query), &result);

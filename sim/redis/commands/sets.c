@@ -1,4 +1,4 @@
-/* Commands on one set, and from one to another (t_set.c of Redis 7.0). */
+/* Implements the commands that work on a single set, and SMOVE (t_set.c of Redis 7.0). */
 #include "sim/redis/commands/members.h"
 
 static bool is_member(const struct query *query, const struct object *set, struct string word)
@@ -6,8 +6,7 @@ static bool is_member(const struct query *query, const struct object *set, struc
     return set != NULL && set_has(&query->world->region, set, word);
 }
 
-/* --- writing -----------------------------------------------------------------------------------
- */
+/* --- Writing ---------------------------------------------------------------------------------- */
 
 void redis_sadd(struct query *query)
 {
@@ -17,7 +16,7 @@ void redis_sadd(struct query *query)
     uint32_t i = 2, before = set == NULL ? 0 : object_count(set);
     while (i < query->count && is_member(query, set, query->words[i]))
         i++;
-    if (i == query->count) { /* all are there: nothing for the log */
+    if (i == query->count) { /* All members already exist, so there is nothing to propagate. */
         reply_integer(query->reply, 0);
         return;
     }
@@ -57,8 +56,7 @@ void redis_smove(struct query *query)
     query_changed(query, arrives ? 2 : 1);
 }
 
-/* --- reading -----------------------------------------------------------------------------------
- */
+/* --- Reading ---------------------------------------------------------------------------------- */
 
 void redis_scard(struct query *query)
 {

@@ -1,4 +1,7 @@
-/* Sharded Pub/Sub: channels that belong to a slot, as keys do (pubsub.c of Redis 7.0). */
+/*
+ * Implements sharded Pub/Sub, whose channels belong to a slot just as keys do (pubsub.c of Redis
+ * 7.0).
+ */
 #include "sim/redis/commands/query.h"
 
 static struct redis_client_state *listener_at(const struct world *world, uint32_t id, uint32_t i)
@@ -26,7 +29,7 @@ static void shards_change(struct reply *reply, uint32_t id, struct redis_client_
     visitors->shard_listeners += visitor->shards.channels.count != 0;
 }
 
-/* SSUBSCRIBE and SUNSUBSCRIBE */
+/* Implements SSUBSCRIBE and SUNSUBSCRIBE. */
 void redis_ssubscribe(struct query *query)
 {
     if (query->visitor->multi != MULTI_NO && query_is(query, 0, "SSUBSCRIBE")) {
@@ -64,9 +67,10 @@ uint32_t shards_hear(struct world *world, uint32_t id, struct string channel, st
     return count;
 }
 
-/* --- slots that leave ------------------------------------------------------------------------- */
+/* --- Losing slots ----------------------------------------------------------------------------- */
 
-/* A failover moves thousands of slots: the listeners are looked at once, afterwards. */
+/* A failover moves thousands of slots, so they are only marked here, and the subscribers are
+ * checked once afterward. */
 void shards_slot_left(struct world *world, uint32_t id, uint32_t slot)
 {
     struct visitors *visitors = &store_at(world, id)->visitors;
@@ -86,7 +90,7 @@ static void listener_leave(struct world *world, uint32_t id, struct redis_client
         if ((left[slot / 8] >> slot % 8 & 1) == 0)
             continue;
         struct reply reply = {.world = world, .protocol = visitor->protocol};
-        struct reply copy = {.world = world}; /* the name goes with the subscription */
+        struct reply copy = {.world = world}; /* Unsubscribing frees the name. */
         reply_raw(&copy, name.at, name.bytes);
         const struct string words[] = {string_of("SUNSUBSCRIBE"), {reply_bytes(&copy), copy.used}};
         shards_change(&reply, id, visitor, words, 2);
@@ -111,7 +115,7 @@ void shards_leave(struct world *world, uint32_t id)
 
 /* --- PUBSUB ----------------------------------------------------------------------------------- */
 
-/* Each channel, and how many listen to it. */
+/* Maps each channel to its number of subscribers. */
 static struct dict channels_counted(const struct query *query)
 {
     struct region *region = &query->world->region;

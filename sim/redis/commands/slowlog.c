@@ -1,6 +1,6 @@
 /*
- * SLOWLOG and LATENCY: what was slow, and what held the main thread up (slowlog.c, latency.c of
- * Redis 7.0).
+ * Implements the SLOWLOG and LATENCY commands, which report slow commands and stalls of the main
+ * thread (slowlog.c, latency.c of Redis 7.0).
  */
 #include "sim/redis/commands/query.h"
 
@@ -111,7 +111,7 @@ static const struct latency *series_of(const struct query *query, unsigned event
     return latency_of(query->world, query->id, (enum latency_event)event);
 }
 
-/* By the date at which an app came. */
+/* Returns the sample's time, based on the date at which an app connected. */
 static int64_t sample_s(const struct query *query, const struct latency *series, unsigned i)
 {
     return (int64_t)(series->samples[i].time_s + query_date_ms(query) / 1000);

@@ -1,7 +1,8 @@
 /*
- * SORT and SORT_RO: the elements of a list, a set or a sorted set in order (sort.c of Redis 7.0).
+ * Implements SORT and SORT_RO for lists, sets and sorted sets (sort.c of Redis 7.0).
  *
- * Weights and answers may be other keys' values: a pattern names them, its star is the element.
+ * Sort weights and results can come from other keys. A pattern names those keys, with its *
+ * replaced by the element.
  */
 #include <string.h>
 
@@ -14,35 +15,34 @@
 
 struct sorted {
     struct string element;
-    struct string by; /* ALPHA: what it goes by */
+    struct string by; /* The sort key for ALPHA. */
     struct decimal weight;
-    bool without; /* there is no such value */
+    bool without; /* The BY pattern names no value for this element. */
 };
 
-/* Of a row, the one that it is sorted into, and its digits. */
+/* The space per element: its row, a spare row for the merge sort, and its digits. */
 #define ROW_BYTES (2 * sizeof(struct sorted) + MEMBER_DIGITS)
 
 struct sort {
-    struct string by;    /* a pattern */
-    struct string to;    /* STORE */
-    struct string *gets; /* patterns */
+    struct string by;    /* The BY pattern. */
+    struct string to;    /* The STORE destination. */
+    struct string *gets; /* The GET patterns. */
     uint32_t get_count;
     bool bys, sorts, falls, alpha, stores;
     int64_t start, most;
     struct sorted *rows;
     uint32_t count;
-    char *name; /* room for the name that a pattern makes */
+    char *name; /* A buffer for the key name that a pattern produces. */
 };
 
-/* --- options -------------------------------------------------------------------------------------
- */
+/* --- Options ---------------------------------------------------------------------------------- */
 
 static bool has_star(struct string pattern)
 {
     return pattern.bytes != 0 && memchr(pattern.at, '*', pattern.bytes) != NULL;
 }
 
-/* Of those that take a word, i its place; false: it is none of them. */
+/* Parses the option at index `i` if it is BY, GET or STORE. Returns false otherwise. */
 static bool option_read(struct query *query, uint32_t i, struct sort *sort)
 {
     struct string word = query_word(query, i + 1);
@@ -82,8 +82,7 @@ static bool options_read(struct query *query, struct sort *sort)
     return true;
 }
 
-/* --- what a pattern names ------------------------------------------------------------------------
- */
+/* --- Pattern lookups -------------------------------------------------------------------------- */
 
 static bool field_find(const struct query *query, const struct object *hash, struct string field,
                        struct string *value)
@@ -95,7 +94,8 @@ static bool field_find(const struct query *query, const struct object *hash, str
     return row != NULL;
 }
 
-/* "weight_*", or "weight_*->field" of a hash; "#" is the element itself. */
+/* Resolves a pattern such as "weight_*", or "weight_*->field" for a hash. "#" is the element
+ * itself. */
 static bool value_find(struct query *query, const struct sort *sort, struct string pattern,
                        struct string element, struct string *value)
 {
@@ -128,10 +128,10 @@ static bool value_find(struct query *query, const struct sort *sort, struct stri
     return true;
 }
 
-/* --- sorting -------------------------------------------------------------------------------------
- */
+/* --- Sorting ---------------------------------------------------------------------------------- */
 
-/* `digits`: room for MEMBER_DIGITS of each, for integers of a set, which are no words there. */
+/* `digits` has MEMBER_DIGITS bytes per element for a set's integers, which the set does not
+ * store as strings. */
 static void elements_take(const struct query *query, const struct object *object, struct sort *sort,
                           char *digits)
 {
@@ -149,7 +149,7 @@ static void elements_take(const struct query *query, const struct object *object
         }
 }
 
-/* False: one of them is no number. */
+/* Looks up each element's weight. Returns false if a weight is not a number. */
 static bool weigh(struct query *query, const struct sort *sort)
 {
     for (uint32_t i = 0; i < sort->count; i++) {
@@ -178,7 +178,7 @@ static int rows_compare(const struct sort *sort, const struct sorted *one,
     return sort->falls ? -order : order;
 }
 
-/* Runs of twice the length each time, to and fro between two arrays of rows. */
+/* A bottom-up merge sort that alternates between two arrays of rows. */
 static void rows_sort(struct sort *sort, struct sorted *spare)
 {
     struct sorted *from = sort->rows, *to = spare;
@@ -210,10 +210,9 @@ static void rows_turn(struct sort *sort)
     }
 }
 
-/* --- answering -----------------------------------------------------------------------------------
- */
+/* --- Results ---------------------------------------------------------------------------------- */
 
-/* LIMIT leaves the rows first .. first + count - 1. */
+/* Applies LIMIT, which selects the rows from *first to *first + *count - 1. */
 static void limit(const struct sort *sort, uint32_t *first, uint32_t *count)
 {
     int64_t start = sort->start < 0 ? 0 : sort->start;
@@ -222,7 +221,7 @@ static void limit(const struct sort *sort, uint32_t *first, uint32_t *count)
     *count = (uint32_t)(sort->most >= 0 && sort->most < left ? sort->most : left);
 }
 
-/* The words of the answer one by one; NULL: there is no such value. */
+/* Receives the result values one by one. `word` is NULL for a missing value. */
 typedef void each_word(void *user, const struct string *word);
 
 static void words_each(struct query *query, const struct sort *sort, each_word *each, void *user)
@@ -246,9 +245,10 @@ static void say(void *user, const struct string *word)
         reply_word(user, *word);
 }
 
-/* The list that STORE writes may be the one that is sorted: so its words are kept aside. */
+/* The STORE destination may be the list that is being sorted, so the results are copied to this
+ * buffer first. */
 struct aside {
-    char *at; /* NULL: they are only measured */
+    char *at; /* NULL in the first pass, which only measures the size. */
     uint32_t bytes;
 };
 
@@ -293,10 +293,10 @@ static void store(struct query *query, const struct sort *sort, uint32_t words)
     reply_integer(query->reply, words);
 }
 
-/* --- the command ---------------------------------------------------------------------------------
- */
+/* --- The command ------------------------------------------------------------------------------ */
 
-/* A set that goes into a list without an order gets one: so it is the same everywhere. */
+/* An unsorted set is sorted anyway for STORE or in a script, so that the result is the same on
+ * every server. */
 static void order(struct query *query, struct sort *sort, enum object_type type)
 {
     if (!sort->sorts && type == OBJECT_SET && (sort->stores || query->scripted)) {
@@ -339,7 +339,7 @@ static void sort_run(struct query *query, struct sort *sort, const struct object
     if (object != NULL)
         order(query, sort, (enum object_type)object->type);
     if (query->reply->used != before)
-        return; /* an error */
+        return; /* An error has been sent. */
     limit(sort, &first, &count);
     count *= sort->get_count == 0 ? 1 : sort->get_count;
     query->cost_ns += count * (uint64_t)REPLY_ELEMENT_NS;

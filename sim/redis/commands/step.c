@@ -19,10 +19,11 @@ struct step_call {
     struct redis_client_state visitor;
     char value[24], ttl[24];
     struct key_row *row;      /* NULL if the key was missing when the step began. */
-    uint32_t position, depth; /* The key's last journal entry, and its depth. */
+    uint32_t position, depth; /* The key's last journal entry and its depth. */
 };
 
-/* Runs the command whose words end with NULL.  Returns false if Redis replied with an error. */
+/* Runs a command whose argument list ends with NULL. Returns false if Redis replied with an
+ * error. */
 static bool command(struct step_call *call, const char *const *list)
 {
     struct string words[STEP_WORDS_MAX];
@@ -42,8 +43,8 @@ static bool command(struct step_call *call, const char *const *list)
 }
 #define COMMAND(call, ...) command(call, (const char *const[]){__VA_ARGS__, NULL})
 
-/* GET, SET and INCR without options skip the table of commands unless a tool may show their words.
- * Returns true after counting such a command, which the caller then applies itself. */
+/* GET, SET and INCR without options skip the command table, unless a tool may show their
+ * arguments. Returns true after counting such a command, which the caller then applies itself. */
 static bool takes_fast_path(const struct step_call *call, enum resp_type type)
 {
     struct store *store = store_at(call->world, call->id);

@@ -1,21 +1,24 @@
-/* A consumer takes over what is pending for another: XCLAIM and XAUTOCLAIM of Redis 7.0. */
+/*
+ * Implements XCLAIM and XAUTOCLAIM (Redis 7.0), with which a consumer takes over another consumer's
+ * pending entries.
+ */
 #include "sim/redis/commands/streams.h"
 
 #define AUTO_COUNT    100
-#define AUTO_ATTEMPTS 10 /* for each entry that is asked for */
+#define AUTO_ATTEMPTS 10 /* The attempts per requested entry. */
 
 struct claiming {
     struct object *object;
     struct xgroup *group;
     int64_t idle_ms, time_ms;
-    int64_t deliveries; /* negative: one more */
+    int64_t deliveries; /* The new delivery count, or negative to increment it. */
     bool forces, only_ids;
     struct xid last;
 };
 
 enum claimed { CLAIMED_NOT, CLAIMED, CLAIMED_DELETED };
 
-/* An entry that was deleted from the stream is pending no more. */
+/* An entry that has been deleted from the stream is removed from the pending list. */
 static enum claimed claim(struct query *query, const struct claiming *claiming, struct xid id)
 {
     const struct region *region = &query->world->region;
@@ -133,7 +136,8 @@ static bool auto_read(struct query *query, struct claiming *claiming, struct xid
     return true;
 }
 
-/* The answer begins with where to go on, which is known last: its two lists are written aside. */
+/* The reply starts with the next cursor, which is only known at the end, so its two lists are
+ * built separately. */
 void redis_xautoclaim(struct query *query)
 {
     const struct region *region = &query->world->region;

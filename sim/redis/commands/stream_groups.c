@@ -1,7 +1,7 @@
-/* The groups of streams: XGROUP, XACK and XPENDING of Redis 7.0. */
+/* Implements the consumer group commands XGROUP, XACK and XPENDING (Redis 7.0). */
 #include "sim/redis/commands/streams.h"
 
-/* --- the log ---------------------------------------------------------------------------------- */
+/* --- Propagation ------------------------------------------------------------------------------ */
 
 bool xlog_begin(struct query *query)
 {
@@ -101,7 +101,7 @@ static bool target_find(struct query *query, struct target *target, bool needs_g
     return target->group != NULL || !needs_group;
 }
 
-/* CREATE and SETID. */
+/* Implements XGROUP CREATE and SETID. */
 void redis_xgroup_set(struct query *query)
 {
     bool creates = query_is(query, 1, "CREATE");
@@ -143,7 +143,7 @@ void redis_xgroup_destroy(struct query *query)
     reply_integer(query->reply, target.group != NULL);
 }
 
-/* CREATECONSUMER and DELCONSUMER. */
+/* Implements XGROUP CREATECONSUMER and DELCONSUMER. */
 void redis_xgroup_consumer(struct query *query)
 {
     struct target target;
@@ -219,7 +219,7 @@ static void summary_reply(struct query *query, const struct xgroup *group)
 struct span {
     struct xid from, to;
     int64_t most, idle_ms;
-    uint32_t consumer; /* the word that names it, if the command has so many */
+    uint32_t consumer; /* The index of the optional consumer argument. */
 };
 
 static bool span_read(struct query *query, struct span *span)

@@ -1,4 +1,4 @@
-/* XINFO STREAM, GROUPS and CONSUMERS of Redis 7.0. */
+/* Implements XINFO STREAM, GROUPS and CONSUMERS (Redis 7.0). */
 #include "sim/redis/commands/streams.h"
 
 #define FULL_COUNT 10
@@ -18,7 +18,7 @@ static void id_field(struct query *query, const char *name, struct xid id)
     reply_xid(query, id);
 }
 
-/* Begins a map with a name. */
+/* Begins a map whose first field is "name". */
 static void named_map(struct query *query, const struct named *name, uint32_t pairs)
 {
     reply_map(query->reply, pairs);
@@ -36,7 +36,7 @@ static void progress_fields(struct query *query, const struct object *object,
     number_field(query, "lag", lag, known);
 }
 
-/* NULL: the answer says why. */
+/* Returns NULL after an error reply. */
 static const struct object *stream_find(struct query *query)
 {
     struct object *object;
@@ -82,7 +82,7 @@ void redis_xinfo_consumers(struct query *query)
 
 /* --- STREAM ----------------------------------------------------------------------------------- */
 
-/* `index`: the group's, or that of a consumer, whose name is not repeated. */
+/* `index` is the pending list of the group, or that of a consumer, whose name is then omitted. */
 static void pending_fields(struct query *query, const struct xgroup *group,
                            const struct by_id *index, int64_t most)
 {

@@ -1,8 +1,8 @@
 /*
- * XREAD and XREADGROUP of Redis 7.0.
+ * Implements XREAD and XREADGROUP (Redis 7.0).
  *
- * What a group delivers is logged as XCLAIM, or with NOACK as XGROUP SETID.  Where those are lost,
- * the group delivers the entries again.
+ * A group's deliveries are propagated as XCLAIM or, with NOACK, as XGROUP SETID. If those records
+ * are lost, the group delivers the entries again.
  */
 #include "sim/redis/commands/streams.h"
 
@@ -10,13 +10,14 @@
 
 struct reading {
     bool grouped, blocks, no_ack;
-    uint32_t group;         /* the word that names it; the next one names the consumer */
-    uint32_t keys, streams; /* the first word that is a key, and how many are: IDs follow */
-    int64_t most;           /* 0 all */
+    uint32_t group; /* The index of the group argument. The consumer's name is next. */
+    /* The index of the first key and the number of keys. The IDs follow the keys. */
+    uint32_t keys, streams;
+    int64_t most; /* COUNT, or 0 for no limit. */
     uint64_t until_ns;
 };
 
-/* --- the words -------------------------------------------------------------------------------- */
+/* --- Parsing ---------------------------------------------------------------------------------- */
 
 static bool block_read(struct query *query, uint32_t i, struct reading *reading)
 {
@@ -83,7 +84,7 @@ static bool options_read(struct query *query, struct reading *reading)
             query_refuse(query, "ERR Missing GROUP option for XREADGROUP"));
 }
 
-/* The key at the word `i`, and its ID. */
+/* Checks the key at argument `i` and its ID. */
 static bool stream_check(struct query *query, const struct reading *reading, uint32_t i)
 {
     struct object *object;
@@ -115,7 +116,7 @@ static bool stream_check(struct query *query, const struct reading *reading, uin
     return query_xid(query, i + reading->streams, &id);
 }
 
-/* --- one stream ------------------------------------------------------------------------------- */
+/* --- Reading one stream ----------------------------------------------------------------------- */
 
 struct source {
     struct object *object;
@@ -129,7 +130,7 @@ static struct waiting *waiting_of(const struct query *query)
     return arena_at(&query->world->region, query->waited);
 }
 
-/* False: the stream has nothing for this reader. */
+/* Returns false if the stream has nothing for this reader. */
 static bool source_find(struct query *query, const struct reading *reading, uint32_t i,
                         struct source *source)
 {
@@ -158,7 +159,8 @@ static bool source_find(struct query *query, const struct reading *reading, uint
            xid_before(source->after, xentry_upto(region, object, XID_LAST)->id);
 }
 
-/* What is pending for a consumer.  Redis logs nothing of it, though it counts as a delivery. */
+/* Replies with a consumer's pending entries. Redis does not propagate this, although it counts
+ * as a delivery. */
 static void history_reply(struct query *query, const struct reading *reading,
                           const struct source *source, const struct xconsumer *consumer)
 {
@@ -213,7 +215,7 @@ static void news_reply(struct query *query, const struct reading *reading,
     }
 }
 
-/* Returns how many changes it counts as. */
+/* Returns the number of changes to count. */
 static uint64_t source_reply(struct query *query, const struct reading *reading,
                              const struct source *source, struct string key)
 {
@@ -235,9 +237,9 @@ static uint64_t source_reply(struct query *query, const struct reading *reading,
     return (uint64_t)(query->came == 0) + source->group->consumers.count - consumers;
 }
 
-/* --- all of them ------------------------------------------------------------------------------ */
+/* --- Reading all streams ---------------------------------------------------------------------- */
 
-/* `$` means the last ID at the moment when the wait began. */
+/* `$` means the last ID at the moment when the command blocked. */
 static void wait_begin(struct query *query, const struct reading *reading)
 {
     struct region *region = &query->world->region;
@@ -258,7 +260,7 @@ static void wait_begin(struct query *query, const struct reading *reading)
     waiting_of(query)->ids = at;
 }
 
-/* Version 3 has a map where version 2 has an array of pairs. */
+/* RESP3 uses a map where RESP2 uses an array of pairs. */
 static void streams_end(struct reply *reply, uint32_t begun, uint32_t count)
 {
     reply_array_end(reply, begun, count);

@@ -1,13 +1,15 @@
-/* The entries of streams: XADD, XTRIM, XDEL, XSETID, XLEN, XRANGE and XREVRANGE of Redis 7.0. */
+/*
+ * Implements the stream commands XADD, XTRIM, XDEL, XSETID, XLEN, XRANGE and XREVRANGE (Redis 7.0).
+ */
 #include "sim/redis/commands/streams.h"
 
-#define TRIM_NODES      100u /* that ~ looks at, without a LIMIT */
+#define TRIM_NODES      100u /* The number of nodes that ~ examines without a LIMIT. */
 #define TRIM_LIMIT      10000u
 #define TRIM_LIMIT_MOST 1000000u
 
 static const char bad_id[] = "ERR Invalid stream ID specified as stream command argument";
 
-/* --- words and answers ------------------------------------------------------------------------ */
+/* --- Parsing and replies ---------------------------------------------------------------------- */
 
 bool query_number_or(struct query *query, uint32_t i, int64_t *number, const char *error)
 {
@@ -84,7 +86,7 @@ void reply_xrange(struct query *query, const struct object *object, struct xid f
     reply_array_end(query->reply, begun, count);
 }
 
-/* --- trimming --------------------------------------------------------------------------------- */
+/* --- Trimming --------------------------------------------------------------------------------- */
 
 struct trim {
     enum { TRIM_NOT, TRIM_LENGTH, TRIM_ID } by;
@@ -93,7 +95,7 @@ struct trim {
     struct xid least;
 };
 
-/* MAXLEN or MINID at *i, which goes to its last word. */
+/* Parses MAXLEN or MINID at *i, and advances *i to the option's last argument. */
 static bool threshold_read(struct query *query, uint32_t *i, struct trim *trim)
 {
     if (trim->by != TRIM_NOT)
@@ -109,7 +111,7 @@ static bool threshold_read(struct query *query, uint32_t *i, struct trim *trim)
            (trim->length >= 0 || query_refuse(query, "ERR The MAXLEN argument must be >= 0."));
 }
 
-/* Reads options up to the first word that is none: *i. */
+/* Parses the options, and sets *i to the first argument that is not one. */
 static bool trim_read(struct query *query, uint32_t *i, struct trim *trim, bool adds)
 {
     for (*i = 2; *i < query->count; ++*i) {
@@ -156,10 +158,10 @@ static bool trim_check(struct query *query, struct trim *trim, bool adds)
 /* The entry that XADD is about to add. */
 struct coming {
     struct xid id;
-    bool joins; /* the last node */
+    bool joins; /* The entry fits into the last node. */
 };
 
-/* How many entries of a node are before an ID. */
+/* Counts a node's live entries before an ID. */
 static uint32_t node_older(const struct region *region, const struct xnode *node, struct xid id)
 {
     uint32_t older = 0;
@@ -172,8 +174,9 @@ static uint32_t node_older(const struct region *region, const struct xnode *node
     return older;
 }
 
-/* How many entries go: whole nodes, and without ~ a part of the next one.  The log has the length
- * that is left, so a replica with other nodes does the same. */
+/* Returns the number of entries to remove: whole nodes and, without ~, part of the next node.
+ * The remaining length is what is propagated, so a replica with different nodes gets the same
+ * result. */
 static uint64_t trim_count(const struct region *region, const struct object *object,
                            const struct trim *trim, const struct coming *coming)
 {
@@ -256,7 +259,8 @@ static bool id_choose(struct query *query, enum given given, struct xid last, st
                                "stream top item");
 }
 
-/* The ID stands at the word `i`; the log has the one that was chosen. */
+/* Adds the entry whose ID argument is at index `i`. The ID that was actually chosen is
+ * propagated. */
 static void entry_add(struct query *query, uint32_t i, struct xid id, uint16_t flags)
 {
     struct region *region = &query->world->region;
@@ -392,7 +396,7 @@ void redis_xsetid(struct query *query)
     }
 }
 
-/* --- reading ---------------------------------------------------------------------------------- */
+/* --- Reading ---------------------------------------------------------------------------------- */
 
 void redis_xlen(struct query *query)
 {

@@ -1,11 +1,10 @@
-/* Commands on strings (t_string.c of Redis 7.0). */
+/* Implements the string commands (t_string.c of Redis 7.0). */
 #include "sim/redis/key_use.h"
 #include "sim/redis/commands/query.h"
 
-/* --- reading -----------------------------------------------------------------------------------
- */
+/* --- Reading ---------------------------------------------------------------------------------- */
 
-/* False: it is no string, and the answer says so. */
+/* If the key is not a string, replies with an error and returns false. */
 static bool value_reply(struct query *query, uint32_t i)
 {
     struct string value;
@@ -80,8 +79,8 @@ static const struct {
     {"PXAT", SET_PXAT, SET_KEEPTTL | SET_PERSIST | (SET_TIMES & ~SET_PXAT)},
 };
 
-/* The options from the word `first` on, of those in `known`, and the place of the one that is a
- * time (0 none). */
+/* Parses the options in `known`, starting at argument `first`. *time becomes the index of the
+ * expiry argument, or 0. */
 static bool options_read(const struct query *query, uint32_t first, unsigned known,
                          unsigned *options, uint32_t *time)
 {
@@ -104,7 +103,7 @@ static bool options_read(const struct query *query, uint32_t first, unsigned kno
     return true;
 }
 
-/* Until when, by the store's clock; false: the answer has the error. */
+/* Parses an expiry into a deadline on the server's clock. Returns false after an error reply. */
 static bool until_read(struct query *query, uint32_t time, unsigned options, uint64_t *expire_ms)
 {
     int64_t number, unit = (options & (SET_EX | SET_EXAT)) != 0 ? 1000 : 1;
@@ -167,7 +166,7 @@ void redis_setnx(struct query *query)
     reply_integer(query->reply, !there);
 }
 
-/* SETEX and PSETEX: the time stands before the value. */
+/* Implements SETEX and PSETEX, whose TTL comes before the value. */
 void redis_setex(struct query *query)
 {
     uint64_t expire_ms;
@@ -193,7 +192,7 @@ void redis_getdel(struct query *query)
         change_delete(query->world, query->id, key, 0, OP_DEL, 0);
 }
 
-/* The log has its time as PEXPIREAT, and a DEL when that is over. */
+/* The expiry is propagated as PEXPIREAT, or as DEL if it has already passed. */
 void redis_getex(struct query *query)
 {
     struct world *world = query->world;
@@ -224,7 +223,7 @@ void redis_getex(struct query *query)
         change_time(world, query->id, key, OP_PERSIST, 0);
 }
 
-/* Those of one MSET stand in one command of the log. */
+/* All pairs of one MSET are propagated as one command. */
 static void set_pairs(struct query *query, uint16_t last)
 {
     for (uint32_t i = 1; i + 1 < query->count; i += 2)

@@ -1,4 +1,4 @@
-/* The table of commands, and how one is found. */
+/* Builds the command tables, and looks up commands and their key arguments. */
 #include <string.h>
 
 #include "sim/redis/commands/query.h"
@@ -18,7 +18,7 @@
 #define SCRIPT   COMMAND_SCRIPT
 #define PARTS    COMMAND_HAS_PARTS
 
-/* first_key, last_key, key_step */
+/* Values for first_key, last_key and key_step. */
 #define NONE     0, 0, 0
 #define KEY      1, 1, 1
 #define SECOND   2, 2, 1
@@ -41,7 +41,7 @@ static const struct redis_command parts[] = {
 
 enum { COMMANDS = sizeof commands / sizeof *commands, PART_ROWS = sizeof parts / sizeof *parts };
 
-/* The order of the table: of the words in capitals. */
+/* Compares in the table's order, which is that of the uppercase names. */
 static int name_compare(struct string word, const char *name)
 {
     for (uint32_t i = 0; i < word.bytes; i++) {
@@ -74,8 +74,7 @@ const struct redis_command *command_at(uint32_t i)
     return i < COMMANDS ? &commands[i] : NULL;
 }
 
-/* --- keys --------------------------------------------------------------------------------------
- */
+/* --- Key arguments ---------------------------------------------------------------------------- */
 
 uint32_t command_numkeys(const struct redis_command *row)
 {
@@ -86,7 +85,7 @@ uint32_t command_numkeys(const struct redis_command *row)
     return end == NULL ? 0 : place;
 }
 
-/* The key behind the last STORE or STOREDIST of GEORADIUS; 0: there is none. */
+/* Returns the index of the key after GEORADIUS's last STORE or STOREDIST, or 0. */
 static uint32_t stored_place(const struct string *words, uint32_t count)
 {
     uint32_t place = 0;
@@ -96,7 +95,7 @@ static uint32_t stored_place(const struct string *words, uint32_t count)
     return place;
 }
 
-/* XREAD and XREADGROUP: the first half of the words behind STREAMS. */
+/* In XREAD and XREADGROUP, the keys are the first half of the arguments after STREAMS. */
 static bool stream_key_next(const struct string *words, uint32_t count, uint32_t *place)
 {
     uint32_t i = 1;
@@ -128,8 +127,7 @@ bool command_key_next(const struct redis_command *row, const struct string *word
     return *place < count && *place - counted <= keys;
 }
 
-/* --- subcommands -------------------------------------------------------------------------------
- */
+/* --- Subcommands ------------------------------------------------------------------------------ */
 
 const struct redis_command *command_part_at(uint32_t i)
 {

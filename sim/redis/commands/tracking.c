@@ -1,33 +1,34 @@
-/* Which connection has read which key, and the invalidations that it gets.  See tracking.h. */
+/* Tracks which connection has read which key, and sends the invalidations. See tracking.h. */
 #include "sim/redis/commands/tracking.h"
 
 #include <string.h>
 
 #define KEYS_MOST 1000000u /* tracking-table-max-keys */
 
-/* The readers of a key, or of a prefix. */
+/* The readers of a key or a prefix. */
 struct audience {
-    struct dict readers; /* the words are struct reader */
-    struct dict changed; /* of a prefix: keys of this turn, and the connection that wrote each */
+    struct dict readers; /* The dictionary keys are struct reader. */
+    /* For a prefix, the keys changed in this loop iteration and the connection that wrote each. */
+    struct dict changed;
 };
 
 struct invalidation {
     struct reader reader;
-    ref name; /* 0: all keys */
+    ref name; /* 0 invalidates all keys. */
     uint32_t bytes;
 };
 
 enum script_reads { SCRIPT_NONE, SCRIPT_RUNS, SCRIPT_HAS_READ };
 
-/* visitors.tracked */
+/* The target of visitors.tracked. */
 struct tracked {
-    struct dict keys, prefixes; /* ref of struct audience */
+    struct dict keys, prefixes; /* The values are refs to struct reader_set. */
     struct vector due;          /* struct invalidation */
     uint32_t clients;
-    uint32_t writer;     /* the connection whose command runs; 0 none */
+    uint32_t writer;     /* The connection whose command is running, or 0. */
     uint32_t script;     /* enum script_reads */
-    uint32_t broadcasts; /* a prefix has changed keys */
-    uint64_t items;      /* readers of all keys */
+    uint32_t broadcasts; /* A prefix has changed keys. */
+    uint64_t items;      /* The total number of readers over all keys. */
 };
 
 static struct tracked *tracked_of(const struct world *world, uint32_t id)
@@ -36,7 +37,7 @@ static struct tracked *tracked_of(const struct world *world, uint32_t id)
     return at == 0 ? NULL : arena_at(&world->region, at);
 }
 
-/* --- readers ---------------------------------------------------------------------------------- */
+/* --- Readers ---------------------------------------------------------------------------------- */
 
 static struct audience *audience_at(const struct region *region, const struct dict_row *row)
 {
@@ -51,7 +52,7 @@ static struct reader reader_at(const struct region *region, const struct audienc
     return reader;
 }
 
-/* NULL: it is closed. */
+/* Returns NULL if the connection has been closed. */
 static struct redis_client_state *reader_find(const struct world *world, uint32_t id,
                                               struct reader reader)
 {
@@ -59,7 +60,7 @@ static struct redis_client_state *reader_find(const struct world *world, uint32_
     return visitor != NULL && visitor->number == reader.number ? visitor : NULL;
 }
 
-/* False: it was there already, or the region is full. */
+/* Returns false if the client was already a reader or the region is full. */
 static bool reader_add(struct region *region, struct dict *table, struct string name,
                        const struct redis_client_state *visitor)
 {
@@ -140,7 +141,8 @@ static void prefix_leave(struct region *region, struct dict *prefixes, struct st
         audience_drop(region, prefixes, row);
 }
 
-/* It stays among the readers of keys until they change, or the last tracker goes. */
+/* The client stays among the readers of its keys until they change or the last tracking client
+ * leaves. */
 void tracker_forget(struct world *world, uint32_t id, struct redis_client_state *visitor)
 {
     struct region *region = &world->region;
@@ -173,7 +175,7 @@ struct tracking_counts tracking_counts(const struct world *world, uint32_t id)
                                     tracked->prefixes.rows.count};
 }
 
-/* --- changes ---------------------------------------------------------------------------------- */
+/* --- Changes ---------------------------------------------------------------------------------- */
 
 static void due_add(struct region *region, struct tracked *tracked, struct reader reader,
                     const struct string *name)
@@ -189,7 +191,7 @@ static void due_add(struct region *region, struct tracked *tracked, struct reade
     memcpy(arena_at(region, due->name), name->at, name->bytes);
 }
 
-/* Its readers hear of it once, and have to read it again to hear more. */
+/* Each reader is notified once, and must read the key again to be notified again. */
 static void key_invalidate(struct world *world, uint32_t id, const struct dict_row *row,
                            uint32_t writer)
 {
@@ -253,7 +255,7 @@ void tracking_changed(struct world *world, uint32_t id, const struct journal_ent
         key_invalidate(world, id, row, tracked->writer);
 }
 
-/* --- reads ------------------------------------------------------------------------------------ */
+/* --- Reads ------------------------------------------------------------------------------------ */
 
 static void keys_remember(const struct query *query)
 {
@@ -274,7 +276,7 @@ static void keys_remember(const struct query *query)
     }
 }
 
-/* A script that reads anything has read all keys that it declares, and no others. */
+/* A script that reads anything counts as having read exactly the keys that it declares. */
 void tracking_run(struct query *query)
 {
     struct tracked *tracked = tracked_of(query->world, query->id);
@@ -284,9 +286,11 @@ void tracking_run(struct query *query)
     tracked->writer = outer != 0 ? outer : query->visitor->connection;
     tracked->script = script ? SCRIPT_RUNS : tracked->script;
     query->row->run(query);
-    if (query->visitor->closes != 0) /* a later send may close it, in the middle of the tables */
+    /* Otherwise, a later send could close it while the tables are being traversed. */
+    if (query->visitor->closes != 0)
         tracker_forget(query->world, query->id, query->visitor);
-    tracked = tracked_of(query->world, query->id); /* CLIENT TRACKING OFF may have ended it */
+    /* CLIENT TRACKING OFF may have freed the table. */
+    tracked = tracked_of(query->world, query->id);
     if (tracked == NULL)
         return;
     tracked->writer = outer;
@@ -300,7 +304,7 @@ void tracking_run(struct query *query)
         keys_remember(query);
 }
 
-/* --- messages --------------------------------------------------------------------------------- */
+/* --- Sending invalidations -------------------------------------------------------------------- */
 
 static void broken_say(struct world *world, uint32_t id, const struct redis_client_state *visitor)
 {
@@ -316,8 +320,8 @@ static void broken_say(struct world *world, uint32_t id, const struct redis_clie
     reply_release(&reply);
 }
 
-/* `names`: so many words of RESP; none stands for all keys.  Version 2 has no pushes: only another
- * connection that has subscribed can hear it. */
+/* `names` holds `count` key names in RESP, and a count of 0 means all keys. RESP2 has no push
+ * messages, so only a subscribed redirect connection can receive the invalidation. */
 static void invalidation_send(struct world *world, uint32_t id, struct reader reader,
                               const struct reply *names, uint32_t count)
 {

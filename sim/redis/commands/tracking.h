@@ -1,6 +1,7 @@
 /*
- * Client side caching: the store remembers which connection read which key, and tells it when the
- * key changes (tracking.c of Redis 7.0).  As in Redis, it goes by the name, in whatever database.
+ * Client-side caching. The server remembers which connection has read which key, and sends it an
+ * invalidation when the key changes (tracking.c of Redis 7.0). As in Redis, keys are tracked by
+ * name, regardless of the database.
  */
 #ifndef SIM_REDIS_COMMANDS_TRACKING_H
 #define SIM_REDIS_COMMANDS_TRACKING_H
@@ -8,46 +9,49 @@
 #include "sim/redis/commands/query.h"
 
 enum tracker_mode {
-    TRACK_BCAST = 1, /* all keys with its prefixes, read or not */
-    TRACK_OPTIN = 2, /* only behind CLIENT CACHING YES */
+    TRACK_BCAST = 1, /* Tracks all keys with the client's prefixes, whether read or not. */
+    TRACK_OPTIN = 2, /* Tracks a read only after CLIENT CACHING YES. */
     TRACK_OPTOUT = 4,
-    TRACK_NOLOOP = 8, /* not its own changes */
-    TRACK_BROKEN = 16 /* the connection that hears for it is closed */
+    TRACK_NOLOOP = 8, /* Ignores the client's own changes. */
+    TRACK_BROKEN = 16 /* The redirect connection has been closed. */
 };
 
-/* A connection's number is used again after it closes; its id is not. */
+/* Identifies a client. A connection number is reused after it closes, but a client ID (`number`)
+ * is not. */
 struct reader {
     uint32_t connection, number;
 };
 
-/* visitor.tracking */
+/* The target of redis_client_state.tracking. */
 struct tracker {
     uint32_t modes;         /* enum tracker_mode */
-    struct reader redirect; /* zeros: it hears itself */
+    struct reader redirect; /* All zeros if the client receives its own invalidations. */
     uint32_t unused;
     struct dict prefixes;
 };
 
-/* NULL: tracking is off. */
+/* Returns NULL if tracking is off. */
 static inline struct tracker *tracker_of(const struct world *world,
                                          const struct redis_client_state *visitor)
 {
     return visitor == NULL || visitor->tracking == 0 ? NULL
                                                      : arena_at(&world->region, visitor->tracking);
 }
-/* Turns it on; NULL: the region is full. */
+/* Turns tracking on. Returns NULL if the region is full. */
 struct tracker *tracker_need(struct world *world, uint32_t id, struct redis_client_state *visitor);
 void tracker_prefix_add(struct world *world, uint32_t id, struct redis_client_state *visitor,
                         struct string prefix);
 void tracker_forget(struct world *world, uint32_t id, struct redis_client_state *visitor);
 
-/* Runs a command, and remembers the keys that it reads.  Only while visitors.tracked is there. */
+/* Runs a command and remembers the keys that it reads. Call this only while visitors.tracked is
+ * set. */
 void tracking_run(struct query *query);
-/* The entry is about to be applied.  Likewise. */
+/* Called before an entry is applied, and likewise only while visitors.tracked is set. */
 void tracking_changed(struct world *world, uint32_t id, const struct journal_entry *entry);
-/* FLUSHDB, FLUSHALL: all readers drop all they have. */
+/* Tells all tracking clients to drop their caches after FLUSHDB or FLUSHALL. */
 void tracking_flushed(struct world *world, uint32_t id);
-/* Invalidations go out between commands, never inside an answer; those of BCAST once a turn. */
+/* Sends the pending invalidations, which go out between commands and never inside a reply. BCAST
+ * invalidations are sent once per loop iteration. */
 void tracking_send(struct world *world, uint32_t id, bool turn_ends);
 
 struct tracking_counts {

@@ -1,4 +1,4 @@
-/* CLIENT TRACKING, CACHING, GETREDIR and TRACKINGINFO (networking.c of Redis 7.0). */
+/* Implements CLIENT TRACKING, CACHING, GETREDIR and TRACKINGINFO (networking.c of Redis 7.0). */
 #include <string.h>
 
 #include "sim/redis/commands/tracking.h"
@@ -17,7 +17,7 @@ struct options {
     uint32_t modes;
     struct reader redirect;
     uint32_t prefix_count;
-    uint32_t prefixes[PREFIXES_MOST]; /* places among the words */
+    uint32_t prefixes[PREFIXES_MOST]; /* Argument indexes. */
 };
 
 static bool redirect_read(struct query *query, uint32_t i, struct reader *redirect)
@@ -134,7 +134,8 @@ void redis_client_tracking(struct query *query)
         return;
     } else if (!modes_fit(query, &options) || !prefixes_fit(query, &options)) {
         return;
-    } else if (query->visitor->connection != 0) { /* the visit of `tell` ends with its answer */
+        /* The client state of `tell` ends with this command. */
+    } else if (query->visitor->connection != 0) {
         tracking_begin(query, &options);
     }
     reply_status(query->reply, "OK");

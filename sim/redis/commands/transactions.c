@@ -1,4 +1,4 @@
-/* MULTI, EXEC and WATCH (multi.c of Redis 7.0). */
+/* Implements MULTI, EXEC and WATCH (multi.c of Redis 7.0). */
 #include "sim/net/payload.h"
 #include "sim/redis/commands/scripts.h"
 #include "sim/redis/commands/tracking.h"
@@ -44,8 +44,8 @@ static void unwatch(struct world *world, uint32_t id, struct redis_client_state 
         vector_clear(&world->region, watched);
 }
 
-/* Before it is applied: a key that is not there does not change by FLUSHALL, and one whose time was
- * over when somebody began to watch it does not change when it goes. */
+/* Called before the entry is applied. FLUSHALL does not change a key that does not exist, and
+ * removing a key that had already expired at WATCH is not a change. */
 void watch_touched(struct world *world, uint32_t id, const struct journal_entry *entry)
 {
     bool goes = entry->op == OP_DEL || entry->op == OP_EXPIRED || entry->op == OP_EVICT ||
@@ -70,7 +70,7 @@ static void watch(struct query *query, struct string name)
     const struct store_client *client = client_find(world, query->id, query->visitor->connection);
     uint32_t key = query_key(query, name, true);
     if (client == NULL || key == UINT32_MAX)
-        return; /* `tell`: its visit is over with the answer */
+        return; /* The client state of `tell` ends with this command. */
     for (uint32_t i = 0; i < watched_of(world, query->id)->count; i++) {
         const struct watched *row = watched_at(world, query->id, i);
         if (row->key == key && row->visitor == client->visitor)
@@ -100,7 +100,7 @@ void redis_unwatch(struct query *query)
     reply_status(query->reply, "OK");
 }
 
-/* Its time is over, and nobody has asked for it yet. */
+/* Returns true if a watched key has expired but has not been removed yet. */
 static bool watches_expired(const struct query *query)
 {
     for (uint32_t i = 0; i < watched_of(query->world, query->id)->count; i++) {
@@ -112,8 +112,7 @@ static bool watches_expired(const struct query *query)
     return false;
 }
 
-/* --- the queue ----------------------------------------------------------------------------------
- */
+/* --- The queue -------------------------------------------------------------------------------- */
 
 static void queue_forget(struct world *world, struct redis_client_state *visitor)
 {
@@ -135,7 +134,8 @@ void transaction_forget(struct world *world, uint32_t id, struct redis_client_st
 unsigned transaction_flags(const struct query *query)
 {
     unsigned flags = query->row->flags;
-    if (query->row->run == redis_exec) /* LOADING: all of them have it */
+    /* EXEC has COMMAND_LOADING only if all queued commands do. */
+    if (query->row->run == redis_exec)
         return flags | (query->visitor->queued_flags ^ COMMAND_LOADING);
     return (flags & COMMAND_SCRIPT) != 0 ? script_command_flags(query) : flags;
 }
@@ -148,7 +148,7 @@ bool transaction_takes(struct query *query)
         return false;
     reply_status(query->reply, "QUEUED");
     if (visitor->aborted != 0 || visitor->touched != 0)
-        return true; /* EXEC will not run it */
+        return true; /* EXEC will fail, so the command is not stored. */
     uint32_t bytes = strings_packed_bytes(query->words, query->count);
     struct queued *queued = vector_push(&world->region, &visitor->queue, sizeof *queued);
     ref words = queued == NULL ? 0 : arena_take(&world->region, bytes);
@@ -163,8 +163,7 @@ bool transaction_takes(struct query *query)
     return true;
 }
 
-/* --- its commands -------------------------------------------------------------------------------
- */
+/* --- Commands --------------------------------------------------------------------------------- */
 
 void transaction_abort(struct query *query, const char *why)
 {

@@ -1,4 +1,4 @@
-/* Notes the commands of apps that only a real Redis has.  See unsupported.h. */
+/* Records the commands of apps that only a real Redis supports. See unsupported.h. */
 #include "sim/redis/commands/unsupported.h"
 
 #include <string.h>

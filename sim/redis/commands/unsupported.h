@@ -1,11 +1,12 @@
-/* Commands that Redis has and the lab has not: the screen of an app names them. */
+/* Records real Redis commands that are not simulated, so that an app's screen can list them. */
 #ifndef SIM_REDIS_COMMANDS_UNSUPPORTED_H
 #define SIM_REDIS_COMMANDS_UNSUPPORTED_H
 
 #include "sim/engine/world.h"
 #include "sim/net/redis_string.h"
 
-/* The store does not know this command (one word) or subcommand (two words). */
+/* Records an unknown command (one argument) or subcommand (two arguments), if the real Redis has
+ * it. */
 void missing_note(struct world *world, uint32_t id, const struct string *words, uint32_t count);
 
 #endif

@@ -1,16 +1,18 @@
-/* ZPOPMIN, ZMPOP and their kin, with waiting and without (genericZpopCommand of Redis 7.0). */
+/*
+ * Implements ZPOPMIN, ZPOPMAX, ZMPOP and their blocking variants (genericZpopCommand of Redis 7.0).
+ */
 #include "sim/redis/commands/zsets.h"
 
 struct pop {
     uint32_t first_key, keys;
     int64_t count;
-    bool most;        /* the largest ones */
-    bool names_key;   /* in its answer */
-    bool pairs;       /* each member is an array with its score */
-    bool counts_said; /* the log has how many */
+    bool most;        /* Pop the highest scores. */
+    bool names_key;   /* The reply includes the key. */
+    bool pairs;       /* Each member is an array with its score. */
+    bool counts_said; /* The propagated command includes the count. */
 };
 
-/* The log has ZPOPMIN for all of them, and from ZMPOP how many. */
+/* All variants are propagated as ZPOPMIN or ZPOPMAX, and ZMPOP adds the count. */
 static void log_as(struct query *query, const struct pop *pop, struct string key, uint32_t count)
 {
     char digits[24];
@@ -47,7 +49,7 @@ static void pop_from(struct query *query, const struct pop *pop, struct string k
     span_remove(query, key, zset, span);
 }
 
-/* The first of its keys that has members.  False: there is none, and no answer either. */
+/* Pops from the first key that has members. Returns false, without replying, if there is none. */
 static bool pop_first(struct query *query, const struct pop *pop)
 {
     struct object *zset;
@@ -108,7 +110,7 @@ void redis_bzpop(struct query *query)
 /* --- ZMPOP, BZMPOP ------------------------------------------------------------------------------
  */
 
-/* A number of at least 1. */
+/* Parses a number that must be at least 1. */
 static bool count_read(struct query *query, uint32_t i, const char *error, int64_t *count)
 {
     if (string_number(query_word(query, i), count) && *count >= 1)
@@ -116,7 +118,7 @@ static bool count_read(struct query *query, uint32_t i, const char *error, int64
     return query_refuse(query, error);
 }
 
-/* numkeys key [key ...] MIN|MAX [COUNT count], from the word i on. */
+/* Parses "numkeys key [key ...] MIN|MAX [COUNT count]", starting at argument `i`. */
 static bool pop_read(struct query *query, uint32_t i, struct pop *pop)
 {
     int64_t keys;

@@ -1,6 +1,6 @@
 /*
- * Ranges of sorted sets by place, by score and by word: ZRANGE and its older forms, ZCOUNT,
- * ZREMRANGEBYSCORE and their kin (t_zset.c of Redis 7.0).
+ * Implements sorted set ranges by rank, by score and by lexicographic order: ZRANGE and its older
+ * forms, ZCOUNT, ZLEXCOUNT and the ZREMRANGEBY commands (t_zset.c of Redis 7.0).
  */
 #include "sim/redis/commands/zsets.h"
 
@@ -11,14 +11,13 @@ enum range_by { BY_ANY, BY_PLACE, BY_SCORE, BY_WORD };
 struct range {
     enum range_by by;
     struct cut low, high;
-    int64_t start, stop; /* by place */
+    int64_t start, stop; /* For ranges by rank. */
     bool back;
 };
 
-/* --- their ends --------------------------------------------------------------------------------
- */
+/* --- Range bounds ----------------------------------------------------------------------------- */
 
-/* 1.5, (1.5: without it. */
+/* Parses a score bound such as 1.5, or (1.5 for an exclusive one. */
 static bool score_cut(struct string word, bool is_high, struct cut *cut)
 {
     bool without = word.bytes > 0 && word.at[0] == '(';
@@ -26,10 +25,10 @@ static bool score_cut(struct string word, bool is_high, struct cut *cut)
     return score_read_bound(word, without, &cut->score);
 }
 
-/* [word, (word, - and + */
+/* Parses a lexicographic bound: [word, (word, - or +. */
 static bool word_cut(struct string word, bool is_high, struct cut *cut)
 {
-    char first = word.at[0]; /* of an empty word its end */
+    char first = word.at[0]; /* This is the terminating NUL for an empty word. */
     *cut = (struct cut){.behind = first == '+'};
     if (first == '+' || first == '-')
         return word.bytes == 1;
@@ -39,7 +38,7 @@ static bool word_cut(struct string word, bool is_high, struct cut *cut)
     return first == '[' || first == '(';
 }
 
-/* From the words i and i + 1; false: the answer says what is wrong. */
+/* Parses the range from arguments `i` and `i` + 1. Returns false after an error reply. */
 static bool range_read(struct query *query, uint32_t i, struct range *range)
 {
     bool swapped = range->back && range->by != BY_PLACE;
@@ -62,8 +61,8 @@ static bool stands_before(const struct query *query, const struct object *zset, 
     return member_before(region, zset_member(region, zset, place), cut);
 }
 
-/* Members that have not all the same score are not in the order of their words.  Of few of them
- * Redis looks at one after the other, from where the answer begins, and so the same come out. */
+/* Members with different scores are not in lexicographic order. Redis scans a small set linearly
+ * from the end where the reply starts, so this does the same to get the same members. */
 static void words_find(const struct query *query, const struct object *zset,
                        const struct range *range, uint32_t *first, uint32_t *end)
 {
@@ -120,7 +119,7 @@ void redis_zcount(struct query *query)
 
 void redis_zremrange(struct query *query)
 {
-    char kind = query->row->name[11]; /* ZREMRANGEBYRANK, ...SCORE, ...LEX */
+    char kind = query->row->name[11]; /* ZREMRANGEBYRANK, ...SCORE or ...LEX. */
     struct range range = {.by = kind == 'R' ? BY_PLACE : kind == 'S' ? BY_SCORE : BY_WORD};
     struct object *zset;
     if (!range_read(query, 2, &range) || !query_object(query, 1, OBJECT_ZSET, &zset))
@@ -133,12 +132,11 @@ void redis_zremrange(struct query *query)
         span_remove(query, query->words[1], zset, span);
 }
 
-/* --- ZRANGE and what does the same -------------------------------------------------------------
- */
+/* --- ZRANGE and its older forms --------------------------------------------------------------- */
 
 static const struct range_command {
     const char *name;
-    enum range_by by; /* BY_ANY: its words say it, and the direction */
+    enum range_by by; /* With BY_ANY, the options determine the range type and the direction. */
     bool back;
 } range_commands[] = {{"ZRANGE", BY_ANY, false},
                       {"ZRANGESTORE", BY_ANY, false},
@@ -149,11 +147,11 @@ static const struct range_command {
                       {"ZREVRANGEBYLEX", BY_WORD, true}};
 
 struct range_options {
-    int64_t offset, limit; /* limit -1: all */
+    int64_t offset, limit; /* A limit of -1 means no limit. */
     bool with_scores;
 };
 
-/* The words behind the range.  False: the answer says what is wrong. */
+/* Parses the options after the range. Returns false after an error reply. */
 static bool options_read(struct query *query, uint32_t i, bool stores, struct range *range,
                          struct range_options *options)
 {

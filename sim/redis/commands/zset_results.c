@@ -1,14 +1,14 @@
 /*
- * ZUNION, ZINTER, ZDIFF, what stores their result, and ZINTERCARD (zunionInterDiffGenericCommand of
- * Redis 7.0).  Members of a set have the score 1 there.
+ * Implements ZUNION, ZINTER, ZDIFF, their STORE variants, and ZINTERCARD
+ * (zunionInterDiffGenericCommand of Redis 7.0). Members of a plain set count as having the score 1.
  */
 #include "sim/redis/commands/members.h"
 #include "sim/redis/commands/zsets.h"
 
-#define CHECK_NS 30u /* CPU time to look for a member */
+#define CHECK_NS 30u /* The CPU time to look up a member. */
 
 struct source {
-    const struct object *object; /* a sorted set or a set; NULL: there is no such key */
+    const struct object *object; /* A sorted set or a set, or NULL if the key does not exist. */
     uint64_t weight;
 };
 
@@ -20,11 +20,10 @@ struct merging {
     char kind; /* 'U'NION, 'I'NTER, 'D'IFF */
     bool stores, only_counts, with_scores;
     enum merge merge;
-    int64_t limit; /* of what ZINTERCARD counts; 0: none */
+    int64_t limit; /* ZINTERCARD's LIMIT, or 0 for none. */
 };
 
-/* --- members of both types ---------------------------------------------------------------------
- */
+/* --- Members of sets and sorted sets ---------------------------------------------------------- */
 
 static uint32_t source_length(const struct source *source)
 {
@@ -54,7 +53,7 @@ static bool source_has(struct query *query, const struct source *source, struct 
                                               : zset_score(region, source->object, word, score);
 }
 
-/* 0 times infinite is 0 here, and so is inf - inf. */
+/* Maps NaN to 0, so 0 * inf and inf - inf are both 0. */
 static uint64_t number_or_0(uint64_t score)
 {
     return score_is_number(score) ? score : 0;
@@ -70,10 +69,10 @@ static uint64_t merged(enum merge merge, uint64_t a, uint64_t b)
     return (merge == MERGE_MIN ? smaller : larger) ? b : a;
 }
 
-/* --- the three results -------------------------------------------------------------------------
- */
+/* --- Union, intersection and difference ------------------------------------------------------- */
 
-/* Of the member of the first source; false: another has it not. */
+/* Aggregates the score of a member of the first source. Returns false if another source lacks
+ * the member. */
 static bool in_all(struct query *query, const struct merging *merging, struct string word,
                    uint64_t *score)
 {
@@ -97,7 +96,8 @@ static bool in_others(struct query *query, const struct merging *merging, struct
     return false;
 }
 
-/* ZINTER and ZDIFF look at the first source alone; returns how many it found. */
+/* Computes ZINTER or ZDIFF, which iterate only over the first source. Returns the number of
+ * members found. */
 static uint32_t choose(struct query *query, const struct merging *merging, struct object *result)
 {
     struct region *region = &query->world->region;
@@ -142,10 +142,10 @@ static void unite(struct query *query, const struct merging *merging, struct obj
     dict_clear(region, &sums);
 }
 
-/* --- the command -------------------------------------------------------------------------------
- */
+/* --- The command ------------------------------------------------------------------------------ */
 
-/* numkeys key [key ...]; returns the place behind them, 0 when the answer says what is wrong. */
+/* Parses "numkeys key [key ...]". Returns the index of the next argument, or 0 after an error
+ * reply. */
 static uint32_t sources_read(struct query *query, uint32_t i, struct merging *merging)
 {
     struct message scratch = {0};
@@ -230,7 +230,8 @@ static bool options_read(struct query *query, uint32_t i, struct merging *mergin
     return true;
 }
 
-/* The smallest first: it decides how long ZINTER takes, and in which order scores are added. */
+/* Sorts the sources smallest first, which determines how long ZINTER takes and the order in
+ * which scores are added. */
 static void sources_sort(struct merging *merging)
 {
     for (uint32_t i = 1; i < merging->count; i++) {
@@ -242,7 +243,7 @@ static void sources_sort(struct merging *merging)
     }
 }
 
-/* ZUNION, ZINTER, ZDIFF, their STORE forms, ZINTERCARD. */
+/* Implements ZUNION, ZINTER, ZDIFF, their STORE variants, and ZINTERCARD. */
 void redis_zunion(struct query *query)
 {
     const char *name = query->row->name;
@@ -250,7 +251,7 @@ void redis_zunion(struct query *query)
     struct merging merging = {.kind = name[1],
                               .stores = string_is(string_of(name + length - 5), "STORE"),
                               .only_counts = string_is(string_of(name + length - 4), "CARD")};
-    struct object result = {.type = OBJECT_ZSET, .large = 1}; /* which knows -0 */
+    struct object result = {.type = OBJECT_ZSET, .large = 1}; /* The large encoding preserves -0. */
     uint32_t next = sources_read(query, merging.stores ? 2 : 1, &merging);
     if (next == 0 || !options_read(query, next, &merging))
         return;

@@ -1,4 +1,7 @@
-/* Neighbours in a sorted set: into an answer, out of the value; and results that a key keeps. */
+/*
+ * Replies with or removes a span of consecutive sorted set members, and stores a result set in a
+ * key.
+ */
 #include "sim/redis/commands/zsets.h"
 
 static struct sequence_place span_place(const struct query *query, const struct object *zset,
@@ -50,7 +53,7 @@ void span_remove(struct query *query, struct string name, const struct object *z
     query_changed(query, span.count);
 }
 
-/* Scores and members, as ZADD has them. */
+/* Returns the scores and members as ZADD arguments. */
 static struct string *words_of(const struct query *query, const struct object *zset)
 {
     const struct region *region = &query->world->region;

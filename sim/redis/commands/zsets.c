@@ -1,4 +1,6 @@
-/* Commands on one sorted set and its members (t_zset.c of Redis 7.0). */
+/*
+ * Implements the commands that work on the members of a single sorted set (t_zset.c of Redis 7.0).
+ */
 #include "sim/redis/commands/members.h"
 #include "sim/redis/commands/zsets.h"
 
@@ -31,15 +33,16 @@ enum zadd_option {
 
 struct zadd {
     unsigned options;
-    uint32_t first; /* word: score, member, score, member ... */
+    /* The index of the first score argument. Scores and members alternate from there. */
+    uint32_t first;
     struct object *zset;
     uint32_t added, updated;
 };
 
 enum zadd_result { ZADD_NOTHING, ZADD_SAME, ZADD_ADDED, ZADD_UPDATED };
 
-/* What becomes of a member that has the score `now` when it is there; *score becomes its new one.
- */
+/* Decides what ZADD does with a member, whose current score is `now` if it exists. *score
+ * becomes the new score. */
 static enum zadd_result judge(unsigned options, bool there, uint64_t now, uint64_t *score)
 {
     if (!there)
@@ -60,7 +63,7 @@ static bool zadd_options(struct query *query, struct zadd *zadd)
 {
     static const char *const names[] = {"NX", "XX", "GT", "LT", "CH", "INCR"};
     const char *why = NULL;
-    zadd->options = query->row->name[1] == 'I' ? ZADD_INCR : 0; /* ZINCRBY */
+    zadd->options = query->row->name[1] == 'I' ? ZADD_INCR : 0; /* ZINCRBY acts like ZADD INCR. */
     for (zadd->first = 2; zadd->first < query->count; zadd->first++) {
         unsigned i = 0;
         while (i < 6 && !query_is(query, zadd->first, names[i]))
@@ -88,7 +91,7 @@ static bool zadd_options(struct query *query, struct zadd *zadd)
     return why == NULL;
 }
 
-/* One member: the log has the score that came out. */
+/* Adds a single member. The journal records the resulting score. */
 static void add_one(struct query *query, struct zadd *zadd)
 {
     char letters[SCORE_BYTES];
@@ -119,7 +122,8 @@ static void add_one(struct query *query, struct zadd *zadd)
     query_changed(query, 1);
 }
 
-/* A member may be named twice: *news has the place of the score that it has by now. */
+/* A member may be named twice, so *changed maps each member to the argument with its latest
+ * score. */
 static void add_pair(struct query *query, struct zadd *zadd, struct dict *news, uint32_t i)
 {
     struct region *region = &query->world->region;
@@ -176,8 +180,7 @@ void redis_zadd(struct query *query)
         add_several(query, &zadd);
 }
 
-/* --- reading -----------------------------------------------------------------------------------
- */
+/* --- Reading ---------------------------------------------------------------------------------- */
 
 void redis_zcard(struct query *query)
 {
@@ -229,8 +232,7 @@ void redis_zrank(struct query *query)
     reply_integer(query->reply, back ? zset->order.count - 1 - rank : rank);
 }
 
-/* --- what sorted sets have as hashes and sets do -------------------------------------------------
- */
+/* --- Commands shared with hashes and sets ----------------------------------------------------- */
 
 void redis_zrem(struct query *query)
 {
@@ -244,7 +246,8 @@ static const struct member *member_at(const struct query *query, const struct ob
     return zset_member(region, zset, sequence_find(region, &zset->order, i));
 }
 
-/* A large one in the order of its table, which a scan needs; a small one in that of the scores. */
+/* A large set is visited in hash table order, which a scan requires, and a small one in score
+ * order. */
 static struct string scan_word(const struct region *region, const struct object *zset, uint32_t i,
                                char digits[MEMBER_DIGITS])
 {
@@ -254,7 +257,7 @@ static struct string scan_word(const struct region *region, const struct object 
     return member_word(region, zset_member(region, zset, sequence_find(region, &zset->order, i)));
 }
 
-/* A word also in version 3, and as it stands in the value. */
+/* The score is a bulk string even in RESP3, and is formatted as the value stores it. */
 static void scan_score(struct query *query, const struct object *zset, uint32_t i)
 {
     char letters[SCORE_BYTES];
@@ -272,7 +275,8 @@ void redis_zscan(struct query *query)
     members_scan(query, OBJECT_ZSET, &view);
 }
 
-/* From the highest score down, as ZRANDMEMBER lists all of them. */
+/* Members are indexed from the highest score down, the order in which ZRANDMEMBER lists all of
+ * them. */
 static struct string draw_word(const struct region *region, const struct object *zset, uint32_t i,
                                char digits[MEMBER_DIGITS])
 {

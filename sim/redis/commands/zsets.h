@@ -1,6 +1,4 @@
-/*
- * What commands on sorted sets share.
- */
+/* Helpers shared by the sorted set commands. */
 #ifndef SIM_REDIS_COMMANDS_ZSETS_H
 #define SIM_REDIS_COMMANDS_ZSETS_H
 
@@ -9,19 +7,20 @@
 
 void reply_score(struct reply *reply, uint64_t score);
 
-/* So many members from a place of the order on, or back from it. */
+/* A run of `count` members that starts at rank `first`, and goes backward if `back` is set. */
 struct zset_span {
-    uint32_t first, count; /* of no members when count is 0 */
+    uint32_t first, count; /* The span is empty if `count` is 0. */
     bool back;
 };
 void span_reply(struct query *query, const struct object *zset, struct zset_span span,
                 bool with_scores);
-/* Removes them from the value of a key, which goes with the last one, and counts the changes. */
+/* Removes the span from a key's value and counts the changes. The key is deleted with its last
+ * member. */
 void span_remove(struct query *query, struct string name, const struct object *zset,
                  struct zset_span span);
 
-/* The key that the command's first word names holds this now, whatever it held before.  Answers how
- * many members there are; `result` is given back. */
+/* Stores the result in the key named by the first argument, replacing any previous value.
+ * Replies with the number of members, and frees `result`. */
 void zset_store(struct query *query, struct object *result);
 
 #endif

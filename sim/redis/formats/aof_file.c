@@ -1,17 +1,17 @@
 /*
- * An incremental file of the append only log: the commands of its entries, each where the simulated
- * file has it.
+ * Exports an incremental AOF file, with each entry's command at the position that it has in the
+ * simulated file.
  *
- * A client's own command is there as it was, or as one or more that do the same: the journal keeps
- * what a SETNX or a RENAME did, and not its words.
+ * A client's command appears either unchanged or as equivalent commands, because the journal
+ * records the effects of commands such as SETNX and RENAME rather than their arguments.
  */
 #include "sim/redis/formats/formats.h"
 #include "sim/redis/persistence/aof_files.h"
 
-/* What counts together: a command, or a transaction. */
+/* An atomic unit, which is a command or a transaction. */
 struct whole {
     struct writing *writing;
-    uint32_t first, last; /* entries */
+    uint32_t first, last; /* Journal positions. */
 };
 
 static struct string name_of(const struct writing *writing, const struct journal_entry *entry,
@@ -27,10 +27,10 @@ static void value_write(struct output *output, struct writing *writing, uint32_t
         resp_word(output, entry_string(writing->world, position, room));
 }
 
-/* --- one entry -------------------------------------------------------------------------------- */
+/* --- Single entries --------------------------------------------------------------------------- */
 
-/* LINSERT key BEFORE|AFTER what is there, value; the journal has a place, the value, what is there
- */
+/* Writes LINSERT key BEFORE|AFTER pivot value. The journal stores an index, the value and the
+ * pivot. */
 static void insert_write(struct output *output, struct string name, const struct edit *edit)
 {
     struct string words[3] = {{"", 0}, {"", 0}, {"", 0}};
@@ -113,9 +113,9 @@ static void entry_write(struct output *output, struct writing *writing, uint32_t
     }
 }
 
-/* --- a command -------------------------------------------------------------------------------- */
+/* --- Commands --------------------------------------------------------------------------------- */
 
-/* MSET or DEL of several keys. */
+/* Writes an MSET, or a DEL of several keys. */
 static void joined_write(struct output *output, struct writing *writing, uint32_t first,
                          uint32_t last)
 {
@@ -140,14 +140,14 @@ static void select_follow(struct output *output, const struct writing *writing, 
     *selected = database;
 }
 
-/* `open`: it is part of a transaction already. */
+/* `open` is true if the command is already inside a transaction. */
 static void command_write(struct output *output, struct writing *writing, uint32_t first,
                           uint32_t last, bool open, uint32_t *selected)
 {
     bool timed = (journal_entry(writing->world, first)->flags & ENTRY_PXAT) != 0;
     bool said = (journal_entry(writing->world, last)->flags & ENTRY_SAID) != 0;
     if (journal_entry(writing->world, last)->op == OP_FLUSH)
-        first = last; /* the keys that it deletes stand before it */
+        first = last; /* The earlier entries only delete the individual keys. */
     if (first < last && !said && !timed) {
         select_follow(output, writing, last, selected);
         joined_write(output, writing, first, last);
@@ -160,7 +160,7 @@ static void command_write(struct output *output, struct writing *writing, uint32
         select_follow(output, writing, p, selected);
         entry_write(output, writing, p);
         if ((journal_entry(writing->world, p)->flags & ENTRY_PXAT) != 0)
-            p++; /* its time */
+            p++; /* Skip the entry with its expiry time. */
     }
     if (many)
         resp_words(output, "EXEC");
@@ -185,15 +185,15 @@ static void unit_write(struct output *output, void *what)
         resp_words(output, "EXEC");
 }
 
-/* --- the file --------------------------------------------------------------------------------- */
+/* --- The file --------------------------------------------------------------------------------- */
 
 static void select_write(struct output *output, void *what)
 {
     resp_select(output, *(const uint32_t *)what);
 }
 
-/* The commands of a segment, and behind it what is left of one that is not whole: a start that
- * refused has cut it off the segment.  Returns where they end. */
+/* Writes a segment's commands, followed by the remains of an incomplete command that a failed
+ * start has cut from the segment. Returns the offset where they end. */
 static uint64_t segment_write(struct output *output, struct writing *writing,
                               const struct aof_segment *segment, bool last)
 {
@@ -215,7 +215,7 @@ static uint64_t segment_write(struct output *output, struct writing *writing,
         if (bytes == 0)
             continue;
         if (p > segment->to && at + bytes <= length)
-            break; /* what follows are zeros */
+            break; /* The rest of the file is zeros. */
         output_part(output, at, bytes, unit_write, &unit);
         at += bytes;
     }

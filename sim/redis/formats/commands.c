@@ -1,5 +1,5 @@
 /*
- * Commands as RESP writes them, and the base of a log that is made of them
+ * Writes commands in RESP, and an AOF base file that consists of such commands
  * (rewriteAppendOnlyFileRio of Redis 7.0).
  */
 #include "sim/redis/formats/formats.h"
@@ -54,9 +54,10 @@ void resp_select(struct output *output, uint32_t database)
     resp_time(output, database);
 }
 
-/* --- a base ----------------------------------------------------------------------------------- */
+/* --- The AOF base file ------------------------------------------------------------------------ */
 
-/* As many elements as one command takes; pairs of a hash and a sorted set count as one. */
+/* Writes the elements in commands of limited size. A pair of a hash or a sorted set counts as
+ * one element. */
 static void elements_write(struct output *output, struct string name, const struct object *object,
                            const struct object_piece *piece)
 {

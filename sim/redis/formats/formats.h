@@ -1,35 +1,38 @@
-/* Snapshots and append only files in the formats of Redis 7.0 (rdb.c, aof.c, listpack.c). */
+/*
+ * Writers for RDB snapshots and AOF files in the formats of Redis 7.0 (rdb.c, aof.c, listpack.c).
+ */
 #ifndef SIM_REDIS_FORMATS_FORMATS_H
 #define SIM_REDIS_FORMATS_FORMATS_H
 
 #include "sim/redis/formats/output.h"
 #include "sim/redis/store_state.h"
 
-/* What it takes to write one file. */
+/* The context for exporting one file. */
 struct writing {
     struct world *world;
     uint32_t store, file;
-    uint64_t date_ms; /* since 1970, when the simulated clock stood at 0 */
-    ref room;         /* for values that are spelled out; 0 none yet */
+    uint64_t date_ms; /* The Unix time of simulated time 0. */
+    ref room;         /* A buffer for generating values, or 0 until it is needed. */
     uint32_t room_bytes;
-    uint32_t base;               /* 1: it is the base of a log */
-    const struct keyspace *keys; /* that the file holds, of a snapshot or a base */
+    uint32_t base;               /* 1 if the file is an AOF base. */
+    const struct keyspace *keys; /* The keys in the file, for a snapshot or an AOF base. */
 };
-/* Room for so many bytes and a NUL. */
+/* Returns a buffer for `bytes` bytes and a NUL. */
 char *writing_room(struct writing *writing, uint32_t bytes);
 
 /* --- snapshot.c ------------------------------------------------------------------------------- */
-/* part_writers of a struct writing: all that the file has */
+/* A part_writer that writes a whole snapshot. `what` is a struct writing. */
 void snapshot_write(struct output *output, void *what);
 
-/* --- packed.c: values in one piece, as a snapshot has them ------------------------------------ */
+/* --- packed.c: RDB encodings of values -------------------------------------------------------- */
 void rdb_length(struct output *output, uint64_t length);
 void rdb_raw(struct output *output, struct string word);
-void rdb_word(struct output *output, struct string word); /* an integer takes less */
-/* The kind of value and, after the key's name, the value. */
+/* Uses the shorter integer encoding where possible. */
+void rdb_word(struct output *output, struct string word);
+/* These write a value's type and, after the key's name, the value itself. */
 unsigned rdb_type(const struct object *object);
 void rdb_object(struct output *output, const struct region *region, const struct object *object);
-/* A listpack: its head, which says the bytes of all elements, then these, then its end. */
+/* A listpack consists of a header with the total size, the elements, and this end marker. */
 #define LISTPACK_END 0xffu
 uint32_t element_bytes(struct string word);
 void listpack_begin(struct output *output, uint64_t bytes, uint32_t elements);
@@ -41,17 +44,17 @@ void resp_stream(struct output *output, const struct region *region, struct stri
                  const struct object *object);
 void resp_stream_edit(struct output *output, struct string name, const struct edit *edit);
 
-/* --- commands.c: as RESP writes them ---------------------------------------------------------- */
+/* --- commands.c: RESP commands ---------------------------------------------------------------- */
 void resp_head(struct output *output, uint64_t words);
 void resp_word(struct output *output, struct string word);
-void resp_words(struct output *output, const char *words); /* a whole command, with blanks */
+/* Writes a whole command from space-separated words. */
+void resp_words(struct output *output, const char *words);
 void resp_select(struct output *output, uint32_t database);
 void resp_time(struct output *output, uint64_t time_ms);
-/* The keys of a base that is a log itself (aof-use-rdb-preamble no): a part_writer. */
+/* A part_writer for an AOF base that consists of commands (aof-use-rdb-preamble no). */
 void base_write(struct output *output, void *what);
 
-/* --- aof_file.c: an incremental file
- * --------------------------------------------------------------- */
+/* --- aof_file.c: incremental AOF files -------------------------------------------------------- */
 void log_write_parts(struct output *output, struct writing *writing);
 
 #endif

@@ -1,13 +1,12 @@
-/*
- * Bytes of a real file on their way out.  See output.h.
- */
+/* Buffers, checksums and corrupts the bytes of an exported Redis file. See output.h. */
 #include "sim/redis/formats/output.h"
 
-#define JONES 0x95ac9329ac4bc9b5u /* its bits turned round */
+#define JONES 0x95ac9329ac4bc9b5u /* The polynomial in reflected bit order. */
 
-/* --- the checksum ----------------------------------------------------------------------------- */
+/* --- The checksum ----------------------------------------------------------------------------- */
 
-/* table[k][b]: the byte b with k bytes behind it, so that eight are looked up at once. */
+/* table[k][b] is the CRC of byte b followed by k zero bytes, so that eight bytes can be
+ * processed at once. */
 static void table_make(struct output *output)
 {
     for (unsigned byte = 0; byte < 256; byte++) {
@@ -43,7 +42,7 @@ void output_sum_begin(struct output *output)
     output->sum = 0;
 }
 
-/* --- out -------------------------------------------------------------------------------------- */
+/* --- Output ----------------------------------------------------------------------------------- */
 
 static void flush(struct output *output)
 {
@@ -65,13 +64,13 @@ static void put(struct output *output, const char *at, size_t count)
     }
 }
 
-/* Where the byte `at` of the part begins in the simulated file. */
+/* Returns the offset in the simulated file where byte `at` of the part begins. */
 static uint64_t place_of(const struct output *output, uint64_t at)
 {
     return output->begin + at * output->span / output->bytes;
 }
 
-/* What the disk has in the place of a byte. */
+/* Returns the byte after applying any damage at its position on the disk. */
 static char damaged(const struct output *output, char byte)
 {
     uint64_t from = place_of(output, output->at), to = place_of(output, output->at + 1);
@@ -126,7 +125,7 @@ void output_number(struct output *output, uint64_t number, unsigned bytes)
     output_bytes(output, to, bytes);
 }
 
-/* --- parts ------------------------------------------------------------------------------------ */
+/* --- Parts ------------------------------------------------------------------------------------ */
 
 void output_open(struct output *output, const struct world *world, uint32_t file, take_bytes *take,
                  void *user)

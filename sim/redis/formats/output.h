@@ -1,9 +1,10 @@
 /*
- * Bytes of a real file on their way out, as torn and damaged as the simulated file is.
+ * The output stream for an exported Redis file, which reproduces any truncation and corruption of
+ * the simulated file.
  *
- * A file goes out in parts, each with its place in the simulated file.  Most parts are as long
- * here as they are there.  One that is not is stretched over its place: so the end of a file and
- * its damage hit the same part.
+ * A file is written in parts, each of which has a range in the simulated file. Most parts have the
+ * same length in both. A part that does not is scaled onto its range, so that the end of the file
+ * and any damage hit the same part in both.
  */
 #ifndef SIM_REDIS_FORMATS_OUTPUT_H
 #define SIM_REDIS_FORMATS_OUTPUT_H
@@ -19,15 +20,15 @@ struct output {
     void *user;
     const struct region *region;
     const struct file *file;
-    uint64_t begin, span; /* of the part, in the simulated file */
-    uint64_t bytes;       /* of the part, here */
-    uint64_t at;          /* so many of them came */
-    uint64_t kept;        /* so many of them are before the file's end */
-    bool measures;        /* they are only counted */
-    bool hurt;            /* the part is torn or damaged */
-    bool sums;            /* `sum` is kept */
-    uint32_t used;        /* of `buffer` */
-    uint64_t sum;         /* CRC-64 of what came since output_sum_begin */
+    uint64_t begin, span; /* The part's range in the simulated file. */
+    uint64_t bytes;       /* The part's exported size. */
+    uint64_t at;          /* The bytes of the part written so far. */
+    uint64_t kept;        /* The bytes of the part that lie before the end of the file. */
+    bool measures;        /* Bytes are only counted, not written. */
+    bool hurt;            /* The part is truncated or damaged. */
+    bool sums;            /* `sum` is being updated. */
+    uint32_t used;        /* The bytes used in `buffer`. */
+    uint64_t sum;         /* The CRC-64 of the bytes since output_sum_begin. */
     uint64_t table[8][256];
     char buffer[OUTPUT_BUFFER];
 };
@@ -36,20 +37,20 @@ typedef void part_writer(struct output *output, void *what);
 
 void output_open(struct output *output, const struct world *world, uint32_t file, take_bytes *take,
                  void *user);
-/* `write` gives the bytes of a part that has `span` bytes from `begin` on in the simulated file.
- * It is called twice when the part is torn or damaged. */
+/* Writes a part that occupies `span` bytes from `begin` in the simulated file. `write` produces
+ * its bytes, and is called twice if the part is truncated or damaged. */
 void output_part(struct output *output, uint64_t begin, uint64_t span, part_writer *write,
                  void *what);
-/* Zeros from here to the end of the file, and what is still in the buffer. */
+/* Writes zeros from `end` to the end of the file, and flushes the buffer. */
 void output_close(struct output *output, uint64_t end);
 
-/* --- for those who write a part --------------------------------------------------------------- */
+/* --- Functions for part writers --------------------------------------------------------------- */
 
 void output_bytes(struct output *output, const void *bytes, size_t count);
 void output_word(struct output *output, struct string word);
 void output_byte(struct output *output, unsigned byte);
-void output_number(struct output *output, uint64_t number, unsigned bytes); /* the lowest first */
-/* The checksum of a snapshot: CRC-64 with the polynomial of Jones. */
+void output_number(struct output *output, uint64_t number, unsigned bytes); /* Little-endian. */
+/* Starts a snapshot's checksum, a CRC-64 with the Jones polynomial. */
 void output_sum_begin(struct output *output);
 
 #endif

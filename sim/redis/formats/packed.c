@@ -1,6 +1,6 @@
 /*
- * Values as a snapshot has them: words, integers, listpacks and intsets (rdb.c, listpack.c,
- * intset.c).
+ * Writes values in their RDB encodings: strings, integers, listpacks and intsets (rdb.c,
+ * listpack.c, intset.c).
  */
 #include "sim/redis/formats/formats.h"
 #include "sim/redis/object/elements.h"
@@ -11,11 +11,11 @@ enum rdb_types {
     RDB_STRING = 0,
     RDB_SET = 2,
     RDB_HASH = 4,
-    RDB_ZSET = 5, /* with scores as eight bytes */
+    RDB_ZSET = 5, /* Scores are stored as eight bytes. */
     RDB_INTSET = 11,
     RDB_HASH_LISTPACK = 16,
     RDB_ZSET_LISTPACK = 17,
-    RDB_LIST = 18, /* of listpacks */
+    RDB_LIST = 18, /* A list of listpacks. */
     RDB_STREAM = 19
 };
 
@@ -23,9 +23,9 @@ enum rdb_types {
 #define RDB_INT16       0xc1u
 #define RDB_INT32       0xc2u
 #define NODE_OF_MANY    2u
-#define LISTPACK_LENGTH UINT16_MAX /* of elements: as many, or more */
+#define LISTPACK_LENGTH UINT16_MAX /* An element count that means this many or more. */
 
-/* --- words ------------------------------------------------------------------------------------ */
+/* --- Strings ---------------------------------------------------------------------------------- */
 
 static void number_high_first(struct output *output, uint64_t number, unsigned bytes)
 {
@@ -66,9 +66,9 @@ void rdb_word(struct output *output, struct string word)
     output_number(output, (uint64_t)number, bytes);
 }
 
-/* --- listpacks -------------------------------------------------------------------------------- */
+/* --- Listpacks -------------------------------------------------------------------------------- */
 
-/* How an element is coded: its head, then so many of its bytes. */
+/* An element's encoding: a header, followed by `word_bytes` of the element's bytes. */
 struct coded {
     uint8_t head[9];
     uint32_t head_bytes, word_bytes;
@@ -127,7 +127,8 @@ static struct coded code_of(struct string word)
     return coded;
 }
 
-/* Behind an element stands how long it is, to be read from its end (lpEncodeBacklen). */
+/* Each element is followed by its length, encoded so that it can be read backward
+ * (lpEncodeBacklen). */
 static unsigned back_bytes(uint32_t length)
 {
     return length <= 127        ? 1
@@ -161,15 +162,15 @@ void listpack_begin(struct output *output, uint64_t bytes, uint32_t elements)
     output_number(output, elements < LISTPACK_LENGTH ? elements : LISTPACK_LENGTH, 2);
 }
 
-/* --- each kind of value ----------------------------------------------------------------------- */
+/* --- Value types ------------------------------------------------------------------------------ */
 
-/* All words of a value in one listpack: pairs of a hash, members and scores of a sorted set. */
+/* Writes a hash's fields and values, or a sorted set's members and scores, as one listpack. */
 static void pairs_pack(struct output *output, const struct region *region,
                        const struct object *object)
 {
     struct object_piece piece;
     uint64_t bytes = 0;
-    bool scores = object->type == OBJECT_ZSET; /* a piece has them first */
+    bool scores = object->type == OBJECT_ZSET; /* A piece lists each score before its member. */
     for (unsigned pass = 0; pass < 2; pass++) {
         piece.next = 0;
         if (pass == 1)

@@ -1,6 +1,4 @@
-/*
- * A snapshot, as rdbSaveRio of Redis 7.0 writes it: RDB version 10, without compression.
- */
+/* Writes a snapshot as rdbSaveRio of Redis 7.0 does, in RDB version 10 without compression. */
 #include "sim/redis/formats/formats.h"
 
 enum rdb_signs {
@@ -26,7 +24,7 @@ static void aux_number(struct output *output, const char *name, uint64_t number)
     aux(output, name, (struct string){digits, (uint32_t)text.used});
 }
 
-/* What the process used when it had these keys. */
+/* Estimates the memory that the process used when it held the snapshot's keys. */
 static uint64_t memory_then(const struct writing *writing)
 {
     const struct keyspace *now = &store_at(writing->world, writing->store)->keys;

@@ -1,8 +1,8 @@
-/* A stream in a snapshot (RDB type 19), and its edits as the commands of a log. */
+/* Writes a stream to a snapshot (RDB type 19), and its edits as AOF commands. */
 #include "sim/redis/formats/formats.h"
 #include "sim/redis/object/xstream.h"
 
-/* --- in a snapshot ---------------------------------------------------------------------------- */
+/* --- Snapshots -------------------------------------------------------------------------------- */
 
 static void id_write(struct output *output, struct xid id)
 {
@@ -10,7 +10,7 @@ static void id_write(struct output *output, struct xid id)
     rdb_length(output, id.seq);
 }
 
-/* As the key of a radix tree: the highest byte first. */
+/* Writes the ID big-endian, like a radix tree key. */
 static void id_bytes_write(struct output *output, struct xid id)
 {
     output_number(output, __builtin_bswap64(id.ms), 8);
@@ -88,10 +88,10 @@ void rdb_stream(struct output *output, const struct region *region, const struct
         group_write(output, region, group);
 }
 
-/* --- in a log --------------------------------------------------------------------------------- */
+/* --- AOF commands ----------------------------------------------------------------------------- */
 
-/* Up to the key; returns how many of the edit's words follow.  The time at which a consumer came is
- * no word of the command. */
+/* Writes a command up to its key, and returns how many of the edit's arguments follow. A new
+ * consumer's seen time is not an argument of the command. */
 static uint64_t head_write(struct output *output, enum edit_op op, struct string name,
                            uint64_t count)
 {

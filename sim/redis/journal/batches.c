@@ -1,4 +1,4 @@
-/* Running totals of each writer's OP_OVERWRITES, so that counting them needs no walk. */
+/* Keeps running totals of each writer's OP_OVERWRITES, so that counting them needs no scan. */
 #include "sim/engine/minmax.h"
 #include "sim/redis/journal/journal_state.h"
 

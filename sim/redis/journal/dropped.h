@@ -1,10 +1,11 @@
-/* When an entry left a store's lineage. */
+/* Finds out when a journal entry was dropped from a Redis server's lineage. */
 #ifndef SIM_REDIS_JOURNAL_DROPPED_H
 #define SIM_REDIS_JOURNAL_DROPPED_H
 
 #include "sim/engine/world.h"
 
-/* The time of the last loss that took this position from the store; 0: none did. */
+/* Returns the time of the last loss that removed this position from the server, or 0 if there
+ * was none. */
 uint64_t journal_dropped_ns(const struct world *world, uint32_t store, uint32_t position);
 
 #endif

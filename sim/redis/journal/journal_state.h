@@ -1,31 +1,30 @@
-/*
- * The journal's own state: read by the files of this folder only.
- */
+/* The journal's internal state. */
 #ifndef SIM_REDIS_JOURNAL_JOURNAL_STATE_H
 #define SIM_REDIS_JOURNAL_JOURNAL_STATE_H
 
 #include "sim/engine/hot.h"
 #include "sim/redis/journal/journal.h"
 
-/* Entries of a chunk: as many as fill 16 KiB of the arena. */
+/* A chunk has as many entries as fit into 16 KiB of the arena. */
 #define LOG_CHUNK_ENTRIES 682u
 #define LOG_CHUNK_BYTES   (LOG_CHUNK_ENTRIES * (uint32_t)sizeof(struct journal_entry))
-/* Entries of which one counter says how many are acked and there. */
+/* The log2 of the entries per block. Each block has a counter of its acknowledged, present
+ * writes. */
 #define LOG_BLOCK_SHIFT 12u
 
-/* A write whose own entry is out of the lineage but whose key holds a later one. */
+/* A write whose own entry is no longer in the lineage, but whose key holds a later entry. */
 struct log_revived {
-    uint32_t holder; /* the entry thanks to which it is not lost */
+    uint32_t holder; /* The entry that keeps the write from counting as lost. */
     uint32_t write;
 };
 
-/* The place of a write that was applied more than once, where it is not the ledger's. */
+/* The position of a write that was applied more than once, where it differs from the ledger's. */
 struct log_place {
     uint32_t write, position;
 };
 
 struct log_loss {
-    uint32_t from, to; /* positions of a writer, both lost */
+    uint32_t from, to; /* A writer's lost positions, inclusive. */
     uint32_t writer;
     uint32_t cause;
     uint64_t at_ns;
@@ -34,7 +33,7 @@ struct log_loss {
 struct journal_text {
     uint32_t position;
     uint32_t said_bytes;
-    ref at; /* 0: no words */
+    ref at; /* 0 if there is no text. */
 };
 
 struct log_batch {
@@ -42,59 +41,67 @@ struct log_batch {
     uint64_t total;    /* The writer's overwrites up to and including this batch. */
 };
 
-/* What a store has of one writer's entries, itself or one that it copied: by their numbers. */
+/* A server's state for the entries of one writer, which is itself or a server that it
+ * replicated. The vectors are indexed by entry number. */
 struct shelf {
     uint32_t writer;
-    struct vector marks;  /* u8 an entry: MARK_* of the write that has its place there */
-    struct vector bits;   /* u64: one bit an entry, acked and there in its own place */
-    struct vector blocks; /* u32 a block of entries: how many bits are set */
+    struct vector marks; /* One u8 per entry, with the MARK_* bits of the write at that entry. */
+    /* u64: one bit per entry, set if its write is acknowledged and present through that entry. */
+    struct vector bits;
+    struct vector blocks; /* One u32 per block of entries, counting the set bits. */
     /* For each entry with MARK_REVIVED, a u32 holds the index of its row in `revived`. */
     struct vector revived_rows;
 };
 
-/* What a store's process holds of the journal, and what became of the writes there. */
+/* The part of the journal that a server's process holds, and the fate of the writes on that
+ * server. */
 struct log {
-    uint32_t store;        /* the component; 0: it was removed */
-    uint32_t writer;       /* its place + 1 */
-    uint32_t end;          /* the last position that it ever held */
-    uint32_t revival;      /* the last entry that made up for writes which were gone */
-    uint64_t there;        /* acked writes that are not lost and were applied */
-    struct vector own;     /* u32: the positions of what it wrote */
-    struct vector shelves; /* struct shelf: of all whose entries it ever held */
-    struct vector places;  /* struct log_place by write */
+    uint32_t store;    /* The component, or 0 if it was removed. */
+    uint32_t writer;   /* This log's index plus 1. */
+    uint32_t end;      /* The last position that the server ever held. */
+    uint32_t revival;  /* The last entry that superseded lost writes. */
+    uint64_t there;    /* Counts the acknowledged writes that are applied and not lost. */
+    struct vector own; /* u32: the positions of the entries that this server wrote. */
+    /* struct shelf, one for each writer whose entries the server has ever held. */
+    struct vector shelves;
+    struct vector places;  /* struct log_place, sorted by write. */
     struct vector lineage; /* struct journal_interval */
     uint64_t stage[STAGE_COUNT];
     struct vector revived; /* struct log_revived */
     uint64_t max_holder;   /* No row of `revived` has a later holder. */
     struct vector losses;  /* struct log_loss */
-    struct vector faults;  /* struct log_loss: `from`, `to`, `at_ns`; only in worlds with a flush */
-    struct vector
-        missing; /* struct journal_interval: gone, and nobody has told why (journal_lose) */
+    /* struct log_loss with only `from`, `to` and `at_ns`. Kept only in worlds that have had a
+     * flush. */
+    struct vector faults;
+    /* struct journal_interval: lost entries whose cause journal_lose has not recorded yet. */
+    struct vector missing;
     struct vector batches; /* struct log_batch */
 };
 
 void log_add_batch(struct world *world, struct log *log, uint32_t position, uint32_t count);
 
-/* A write at a store: never applied there, there, or gone. */
+/* A write's state on a server: never applied, present, or lost. */
 #define MARK_STATE       3u
 #define MARK_THERE       1u
 #define MARK_GONE        2u
 #define MARK_REVIVED     4u
-#define MARK_TWICE       8u /* applied again while it was there */
+#define MARK_TWICE       8u /* Applied again while it was present. */
 #define MARK_CAUSE_SHIFT 4u
 
-/* What all stores did, in one order. */
+/* The ordered history of all servers. */
 struct journal {
-    uint32_t end;                /* position of the last entry */
-    uint32_t has_partial_writes; /* It is 1 once an OP_INCR or an OP_EDIT exists. */
-    struct vector chunks;        /* ref of LOG_CHUNK_BYTES */
-    struct vector logs;          /* struct log, by the members' numbers */
-    struct vector writers;       /* u32 by component: its number as a member, 0 none */
-    struct vector flushes;       /* u32: positions of OP_FLUSH */
+    uint32_t end;                /* The position of the last entry. */
+    uint32_t has_partial_writes; /* 1 once an OP_INCR or an OP_EDIT exists. */
+    struct vector chunks;        /* refs to chunks of LOG_CHUNK_BYTES. */
+    struct vector logs;          /* struct log, indexed by member number. */
+    struct vector writers;       /* u32: each component's member number, or 0. */
+    struct vector flushes;       /* u32: the positions of OP_FLUSH entries. */
     struct vector texts;         /* struct journal_text */
     struct vector versions;      /* struct key_version, by position (sim/redis/versions.h) */
     struct key_names names;
-    struct vector pictures;     /* u32: where its rows begin; they end where the next begins */
+    /* u32: each picture's first index in `picture_rows`. Its rows end where the next picture's
+     * begin. */
+    struct vector pictures;
     struct vector picture_rows; /* struct journal_interval */
     uint32_t range_keys;        /* See journal_range_keys. */
 };
@@ -104,7 +111,7 @@ static inline struct journal *journal_of(const struct world *world)
     return world->journal.count == 0 ? NULL : arena_at(&world->region, world->journal.at);
 }
 
-/* The journal where there is an entry or a log: then it exists. */
+/* Like journal_of, for callers that have an entry or a log and so know that the journal exists. */
 static inline struct journal *journal_at(const struct world *world)
 {
     return arena_at(&world->region, world->journal.at);
@@ -140,7 +147,7 @@ static inline struct journal_entry *entry_at(const struct world *world, uint32_t
     return (struct journal_entry *)arena_at(&world->region, *chunk) + place % LOG_CHUNK_ENTRIES;
 }
 
-/* Has the lineage this position, which `writer` wrote? */
+/* Returns true if the lineage has this position, which `writer` wrote. */
 static inline bool log_holds(const struct world *world, const struct log *log, uint32_t position,
                              uint32_t writer)
 {
@@ -151,13 +158,14 @@ static inline bool log_holds(const struct world *world, const struct log *log, u
     return false;
 }
 bool log_in_lineage(const struct world *world, const struct log *log, uint32_t position);
-void log_flushes(struct world *world, struct log *log); /* what it holds is about to be missing */
-/* How many entries a writer made before `position`. */
+/* Marks everything that the server holds as missing, before a flush. */
+void log_flushes(struct world *world, struct log *log);
+/* Counts the entries that a writer made before `position`. */
 uint32_t log_own_before(const struct world *world, const struct log *log, uint64_t position);
 
-/* --- a write at a store (marks.c) ------------------------------------------------------------- */
+/* --- The state of writes on a server (marks.c) ------------------------------------------------ */
 
-/* What it has of a writer's entries; NULL: it never held one. */
+/* Returns the server's state for a writer's entries, or NULL if it has never held any. */
 static inline struct shelf *log_shelf(const struct world *world, const struct log *log,
                                       uint32_t writer)
 {
@@ -175,12 +183,12 @@ static inline bool log_mark_is(unsigned mark, unsigned state)
 }
 uint32_t log_place(const struct world *world, const struct log *log, uint64_t write);
 void log_put_place(struct world *world, struct log *log, uint32_t write, uint32_t position);
-/* The write counts as there, thanks to the entry at `holder`, or as gone. */
+/* These mark a write as present, because of the entry at `holder`, or as lost. */
 void log_keep(struct world *world, struct log *log, uint32_t write, uint32_t holder);
 void log_lose(struct world *world, struct log *log, uint32_t write, enum ledger_cause cause);
 /* Overwrites a row of `revived`, and records its index so that a loss needs no search. */
 void log_set_revived(struct world *world, struct log *log, uint32_t index, struct log_revived row);
-/* Its own place is in the lineage again. */
+/* Called when the write's own entry is in the lineage again. */
 void log_unrevive(struct world *world, struct log *log, uint32_t write);
 
 #endif

@@ -1,9 +1,9 @@
 /*
- * A write at one store: never there, there, or gone, and how many acked ones stand after a
- * position.
+ * Tracks whether each write is present, lost or unknown on a Redis server, and counts the
+ * acknowledged writes after a position.
  *
- * The mark of a write stands at its place, the entry that brought it: so a store's marks grow with
- * what it and those that it copied wrote, not with all writes of the world.
+ * A write's mark is stored at its position, the entry that applied it. A server's marks therefore
+ * grow with the writes of that server and of those it replicated, not with all writes in the world.
  */
 #include "sim/redis/journal/journal_state.h"
 
@@ -16,11 +16,11 @@ void log_make_kin(struct world *world, struct log *log, uint32_t writer)
         shelf->writer = writer;
 }
 
-/* --- marks ------------------------------------------------------------------------------------ */
+/* --- Marks ------------------------------------------------------------------------------------ */
 
-/* Where a store keeps the mark and the bit of an entry. */
+/* The location of an entry's mark and bit on a server. */
 struct spot {
-    struct shelf *shelf; /* NULL: it never held an entry of that writer */
+    struct shelf *shelf; /* NULL if the server has never held an entry of that writer. */
     uint32_t number;
 };
 
@@ -70,9 +70,9 @@ static struct ledger_fate fate_of(unsigned mark)
     return (struct ledger_fate){states[mark & MARK_STATE], (uint8_t)(mark >> MARK_CAUSE_SHIFT)};
 }
 
-/* --- places: they differ from the ledger's only for what was applied more than once ----------- */
+/* --- Positions, which differ from the ledger's only for writes applied more than once --------- */
 
-/* The first row of `write` or of a later one. */
+/* Returns the index of the first row for `write` or a later write. */
 static uint32_t place_row(const struct world *world, const struct log *log, uint64_t write)
 {
     uint32_t low = 0, high = log->places.count;
@@ -100,7 +100,7 @@ HOT uint32_t place_of(const struct world *world, const struct log *log, uint64_t
     return log->places.count == 0 ? ledger_place(world, write) : log_place(world, log, write);
 }
 
-/* Its mark goes along. */
+/* The write's mark moves to the new position. */
 void log_put_place(struct world *world, struct log *log, uint32_t write, uint32_t position)
 {
     uint32_t before = place_of(world, log, write);
@@ -124,7 +124,7 @@ void log_put_place(struct world *world, struct log *log, uint32_t write, uint32_
     mark_set(world, log, position, mark);
 }
 
-/* --- sums ------------------------------------------------------------------------------------- */
+/* --- Counters --------------------------------------------------------------------------------- */
 
 static COLD bool bits_reach(struct world *world, struct shelf *shelf, uint32_t number)
 {
@@ -150,7 +150,7 @@ HOT void set_bit(struct world *world, struct spot spot, bool set)
     blocks[number >> LOG_BLOCK_SHIFT] += set ? 1u : UINT32_MAX;
 }
 
-/* Bits of a shelf from this number on. */
+/* Counts a shelf's set bits from this entry number onward. */
 static uint64_t shelf_from(const struct world *world, const struct shelf *shelf, uint32_t number)
 {
     uint64_t sum = 0;
@@ -212,7 +212,7 @@ COLD void journal_visit_above(const struct world *world, uint32_t member, uint64
     }
 }
 
-/* Returns the index in `revived` of the write that has this place, or UINT32_MAX. */
+/* Returns the index in `revived` of the write at this position, or UINT32_MAX. */
 static uint32_t revived_find(const struct world *world, const struct log *log, uint32_t place)
 {
     const struct spot spot = spot_of(world, log, place);
@@ -244,8 +244,7 @@ static void revived_remove(struct world *world, struct log *log, uint32_t place)
     log->revived.count--;
 }
 
-/* Puts the weight of an acked write, which stands at `place`, into the log's sums, or takes it out.
- */
+/* Adds an acknowledged write at `place` to the log's counters, or removes it from them. */
 static COLD void weigh(struct world *world, struct log *log, uint32_t write, uint32_t place,
                        uint32_t holder, bool there)
 {
@@ -272,7 +271,7 @@ void log_unrevive(struct world *world, struct log *log, uint32_t write)
     set_bit(world, spot_of(world, log, place), true);
 }
 
-/* --- what happens to it ----------------------------------------------------------------------- */
+/* --- State changes ---------------------------------------------------------------------------- */
 
 void log_keep(struct world *world, struct log *log, uint32_t write, uint32_t holder)
 {
@@ -299,7 +298,8 @@ void log_lose(struct world *world, struct log *log, uint32_t write, enum ledger_
     ledger_changed(world, log->writer, write, fate_of(mark), fate_of(now));
 }
 
-/* A write that came from a master, came again, or came after its client gave up. */
+/* Handles a write that came from a master, was repeated, or arrived after its client had given
+ * up. */
 static COLD void applied_known(struct world *world, struct log *log, uint32_t write,
                                uint32_t position)
 {
@@ -311,7 +311,7 @@ static COLD void applied_known(struct world *world, struct log *log, uint32_t wr
         log_keep(world, log, write, position);
         return;
     }
-    /* Its first place stays: what brings that back brings the write back. */
+    /* The write keeps its first position, because restoring that entry restores the write. */
     if ((mark & MARK_TWICE) != 0 || !log_in_lineage(world, log, place))
         return;
     ledger_twice(world, log->writer, write);
@@ -328,7 +328,7 @@ void journal_applied(struct world *world, uint32_t member, const struct journal_
         applied_known(world, log, entry->write, position);
 }
 
-/* --- what the ledger asks --------------------------------------------------------------------- */
+/* --- Ledger queries --------------------------------------------------------------------------- */
 
 struct ledger_fate journal_fate(const struct world *world, uint32_t member, uint64_t write)
 {

@@ -1,4 +1,4 @@
-/* Otmar Ertl's estimator for HyperLogLog, which Redis 7.0 uses, with the same roundings. */
+/* Otmar Ertl's HyperLogLog estimator, which Redis 7.0 uses, with the same rounding. */
 #include "sim/redis/maths/cardinality.h"
 #include "sim/redis/maths/elementary.h"
 
@@ -17,7 +17,7 @@ static double sigma(double share)
     return sum;
 }
 
-/* Corrects for those that are full; `share`: of the others. */
+/* Corrects for saturated registers. `share` is the share of the other registers. */
 static double tau(double share)
 {
     double sum = 1 - share, weight = 1, before = -1;
@@ -42,7 +42,7 @@ uint64_t cardinality_estimate(const uint32_t ranks[64], uint32_t index_bits)
     sum += registers * sigma(ranks[0] / registers);
     double estimate = sum == 0 ? 0x1p63 : ALPHA * registers * registers / sum;
     if (estimate >= 0x1p63)
-        return 1ull << 63; /* what llroundl makes of it on x86-64 */
+        return 1ull << 63; /* This is what llroundl returns on x86-64. */
     uint64_t whole = (uint64_t)estimate;
     return whole + (estimate - (double)whole >= 0.5);
 }

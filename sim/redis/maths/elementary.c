@@ -1,9 +1,9 @@
-/* Roots, sines and arc sines by their series, in pairs of doubles (Dekker's arithmetic). */
+/* Computes square roots, sines and arcsines in double-double arithmetic (Dekker). */
 #include <stdbool.h>
 
 #include "sim/redis/maths/elementary.h"
 
-/* The number is high + low; low is what high has no bits for. */
+/* Represents high + low, where `low` holds the bits that do not fit into `high`. */
 struct pair {
     double high, low;
 };
@@ -51,7 +51,8 @@ static struct pair quotient(double a, double b)
     return (struct pair){a / b, (a - back.high - back.low) / b};
 }
 
-/* Half the exponent is right to 6 %, and each of Newton's steps doubles the digits. */
+/* Halving the exponent gives an estimate within 6%, and each Newton step doubles the correct
+ * digits. */
 static struct pair root(double x)
 {
     if (x == 0 || x + x == x)
@@ -70,7 +71,7 @@ double square_root(double x)
 
 enum series { COSINE, SINE, ARC_SINE };
 
-/* 1 + c1 x^2 (1 + c2 x^2 (...)), from the inside out; only the outer terms need pairs. */
+/* Evaluates 1 + c1 x^2 (1 + c2 x^2 (...)) from the inside out. Only the outer terms need pairs. */
 static struct pair series_sum(enum series series, struct pair x)
 {
     bool arc = series == ARC_SINE;
@@ -86,7 +87,7 @@ static struct pair series_sum(enum series series, struct pair x)
     return series == COSINE ? sum : times(x, sum);
 }
 
-/* The sine of x and so many quarter turns. */
+/* Returns sin(x + quarters * pi / 2). */
 static double turned_sine(double x, unsigned quarters)
 {
     int turns = (int)(x / half_pi.high + (x < 0 ? -0.5 : 0.5));
@@ -107,7 +108,7 @@ double cosine(double x)
     return turned_sine(x, 1);
 }
 
-/* Near 1 the series is slow: asin x = pi / 2 - 2 asin sqrt((1 - x) / 2). */
+/* The series converges slowly near 1, so this uses asin x = pi / 2 - 2 asin sqrt((1 - x) / 2). */
 double arc_sine(double x)
 {
     if (x <= 0.5)

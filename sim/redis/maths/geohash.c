@@ -1,12 +1,15 @@
-/* Geohashes and distances.  The order of the operations is Redis's: it decides the last digit. */
+/*
+ * Computes geohashes and distances. The operations are in the same order as in Redis, because the
+ * order determines the last digit.
+ */
 #include "sim/redis/maths/elementary.h"
 #include "sim/redis/maths/geohash.h"
 
 #define LONGITUDE_MOST 180.0
 #define LATITUDE_MOST  85.05112878
-#define STEPS          26u /* bits of each */
+#define STEPS          26u /* Bits per coordinate. */
 #define RADIAN         (3.14159265358979323846 / 180)
-#define EARTH_METERS   6372797.560856 /* its radius */
+#define EARTH_METERS   6372797.560856 /* The radius. */
 #define MERCATOR_MOST  20037726.37
 
 static const double unit_meters[GEOHASH_UNITS] = {1, 1000, 0.3048, 1609.34};
@@ -16,7 +19,7 @@ static double magnitude(double x)
     return x < 0 ? -x : x;
 }
 
-/* --- cells: each step halves the longitudes and the latitudes --------------------------------- */
+/* --- Cells, where each step halves the longitude and latitude ranges -------------------------- */
 
 struct cell {
     uint32_t x, y, steps;
@@ -44,7 +47,7 @@ static struct cell cell_of(struct geohash_point point, double latitude_most, uin
                          slice_of(point.latitude, latitude_most, steps), steps};
 }
 
-/* The bits of both in turns. */
+/* Interleaves the bits of both coordinates. */
 static int64_t cell_hash(struct cell cell)
 {
     int64_t hash = 0;
@@ -72,7 +75,7 @@ int64_t geohash_hash(struct geohash_point point)
     return cell_hash(cell_of(point, LATITUDE_MOST, STEPS));
 }
 
-/* ZADD may have given any score: those that are no hash are converted as x86-64 does it. */
+/* ZADD can store any score, so one that is not a geohash is converted as x86-64 does it. */
 int64_t geohash_whole(uint64_t score)
 {
     double number = double_of_bits(score);
@@ -100,7 +103,7 @@ void geohash_letters(struct geohash_point point, char letters[GEOHASH_LETTERS])
     letters[GEOHASH_LETTERS - 1] = '0';
 }
 
-/* --- distances -------------------------------------------------------------------------------- */
+/* --- Distances -------------------------------------------------------------------------------- */
 
 static double radians(uint64_t degrees)
 {
@@ -134,7 +137,7 @@ uint64_t geohash_in_unit(uint64_t meters, enum geohash_unit unit)
     return bits_of_double(double_of_bits(meters) / unit_meters[unit]);
 }
 
-/* From 2^52 on a double has no fraction, so the sum rounds it away. */
+/* A double of at least 2^52 has no fraction, so the addition rounds to an integer. */
 uint64_t geohash_ten_thousandths(uint64_t distance)
 {
     return (uint64_t)(double_of_bits(distance) * 10000 + 0x1p52) - (1ull << 52);
@@ -152,19 +155,20 @@ bool geohash_within(const struct geohash_shape *shape, struct geohash_point poin
     return shape->is_box || double_of_bits(*meters) <= width;
 }
 
-/* --- the cells of a search -------------------------------------------------------------------- */
+/* --- The cells of a search -------------------------------------------------------------------- */
 
 struct bounds {
     double west, east, south, north;
 };
 
-/* From the middle to an edge, in the shape's unit. */
+/* Returns the distance from the center to an edge, in the shape's unit. */
 static double reach(const struct geohash_shape *shape, uint64_t size)
 {
     return double_of_bits(size) / (shape->is_box ? 2 : 1);
 }
 
-/* Cells about as large as the shape; towards the poles they are narrow, so larger ones. */
+/* Chooses cells about as large as the shape. Cells get narrow toward the poles, so larger ones
+ * are used there. */
 static uint32_t steps_for(const struct geohash_shape *shape)
 {
     double x = reach(shape, shape->width), y = reach(shape, shape->height);
@@ -176,7 +180,7 @@ static uint32_t steps_for(const struct geohash_shape *shape)
     return steps < 1 ? 1 : (uint32_t)steps;
 }
 
-/* A shape spans the most longitudes at the edge that is nearer to a pole. */
+/* A shape spans the most degrees of longitude at the edge nearer to a pole. */
 static struct bounds shape_bounds(const struct geohash_shape *shape)
 {
     double x = double_of_bits(shape->middle.longitude), y = double_of_bits(shape->middle.latitude);
@@ -187,7 +191,7 @@ static struct bounds shape_bounds(const struct geohash_shape *shape)
     return (struct bounds){x - aside, x + aside, y - up, y + up};
 }
 
-/* From the first of two cells to the second. */
+/* Returns the bounds from the first cell to the second. */
 static struct bounds cells_bounds(struct cell low, struct cell high)
 {
     return (struct bounds){slice_begin(low.x, LONGITUDE_MOST, low.steps),
@@ -199,7 +203,7 @@ static struct bounds cells_bounds(struct cell low, struct cell high)
 uint32_t geohash_cover(const struct geohash_shape *shape,
                        struct geohash_range ranges[GEOHASH_CELLS])
 {
-    /* East and north.  An answer that is not sorted has its members in this order. */
+    /* East and north offsets. An unsorted reply lists its members in this order. */
     static const int moves[GEOHASH_CELLS][2] = {{0, 0}, {0, 1},  {0, -1}, {1, 0},  {-1, 0},
                                                 {1, 1}, {-1, 1}, {1, -1}, {-1, -1}};
     struct cell cell = cell_of(shape->middle, LATITUDE_MOST, steps_for(shape));
@@ -219,7 +223,7 @@ uint32_t geohash_cover(const struct geohash_shape *shape,
             (north < 0 && own.south < wanted.south) || (north > 0 && own.north > wanted.north) ||
             (east < 0 && own.west < wanted.west) || (east > 0 && own.east > wanted.east);
         int64_t hash = cell_hash(cell_moved(cell, east, north));
-        /* Around the earth two neighbours can be the same cell. */
+        /* After wrapping around the earth, two neighbors can be the same cell. */
         if ((needless && cell.steps > 1) || (count > 1 && ranges[count - 1].low == hash << spare))
             continue;
         ranges[count++] = (struct geohash_range){hash << spare, (hash + 1) << spare};

@@ -1,8 +1,8 @@
 /*
- * Places on the earth as Redis 7.0 computes with them: geohashes of 52 bits as scores, distances on
- * a sphere, and the cells that cover a circle or a box.
+ * Geospatial calculations as in Redis 7.0: 52-bit geohashes used as scores, distances on a sphere,
+ * and the cells that cover a circle or a box.
  *
- * Degrees, lengths and scores are the bits of doubles (sim/redis/object/score.h).
+ * Degrees, lengths and scores are passed as the bit patterns of doubles (sim/redis/object/score.h).
  */
 #ifndef SIM_REDIS_MATHS_GEOHASH_H
 #define SIM_REDIS_MATHS_GEOHASH_H
@@ -20,32 +20,34 @@ enum geohash_unit { GEOHASH_M, GEOHASH_KM, GEOHASH_FT, GEOHASH_MI, GEOHASH_UNITS
 
 struct geohash_shape {
     struct geohash_point middle;
-    uint64_t width, height; /* in the unit, not negative; of a circle both are its radius */
+    uint64_t width, height; /* Nonnegative, in `unit`. For a circle, both are the radius. */
     enum geohash_unit unit;
     bool is_box;
 };
 
-/* Geohashes from `low` up to, and without, `high`. */
+/* The geohashes from `low` up to but excluding `high`. */
 struct geohash_range {
     int64_t low, high;
 };
 
-bool geohash_has(struct geohash_point point);     /* the poles are left out */
-int64_t geohash_hash(struct geohash_point point); /* of a point that it has */
-/* The middle of a score's cell.  Any score gives a point. */
+/* Returns true if the point can be indexed, which excludes the poles. */
+bool geohash_has(struct geohash_point point);
+int64_t geohash_hash(struct geohash_point point); /* The point must be valid. */
+/* Returns the center of a score's cell. Every score maps to a point. */
 struct geohash_point geohash_point_of(uint64_t score);
-/* The usual geohash, whose latitudes go to 90 degrees. */
+/* Writes the standard geohash, whose latitudes extend to 90 degrees. */
 void geohash_letters(struct geohash_point point, char letters[GEOHASH_LETTERS]);
 
 uint64_t geohash_meters(struct geohash_point one, struct geohash_point other);
 uint64_t geohash_in_unit(uint64_t meters, enum geohash_unit unit);
-uint64_t geohash_ten_thousandths(uint64_t distance); /* a whole number, the nearest */
-int64_t geohash_whole(uint64_t score);               /* without its fraction */
+uint64_t geohash_ten_thousandths(uint64_t distance); /* Rounds to the nearest integer. */
+int64_t geohash_whole(uint64_t score);               /* Truncates the score to an integer. */
 
-/* The cell of the shape's middle and the neighbours that it reaches; returns how many. */
+/* Finds the cell of the shape's center and the neighbors that the shape reaches. Returns their
+ * number. */
 uint32_t geohash_cover(const struct geohash_shape *shape,
                        struct geohash_range ranges[GEOHASH_CELLS]);
-/* *meters: from its middle. */
+/* Sets *meters to the distance from the shape's center. */
 bool geohash_within(const struct geohash_shape *shape, struct geohash_point point,
                     uint64_t *meters);
 

@@ -1,4 +1,4 @@
-/* Numbers of 1 to 64 bits at any place of a string (BITFIELD of Redis 7.0). */
+/* Reads and writes integers of 1 to 64 bits at any offset in a string (BITFIELD of Redis 7.0). */
 #include <stddef.h>
 
 #include "sim/redis/object/bitfield.h"
@@ -59,7 +59,7 @@ const char *bitfield_read(const struct string *words, uint32_t count, struct bit
     return why;
 }
 
-/* What the lowest bits of a number mean in a field of this type. */
+/* Interprets the low bits of a number as a field of this type. */
 static int64_t narrowed(const struct bitfield *field, uint64_t number)
 {
     uint64_t mask = UINT64_MAX >> (64 - field->bits);
@@ -80,8 +80,8 @@ bool bitfield_run(const struct bitfield *field, uint8_t window[BITFIELD_BYTES], 
     wide least = field->has_sign ? -most - 1 : 0;
     bool sets = field->verb == BITFIELD_SET;
     wide wanted = (wide)field->number + (sets ? 0 : *answer);
-    /* To SET a negative number is too large for Redis, if the field has no sign or if the distance
-     * to its largest number needs more than 63 bits. */
+    /* In SET, Redis treats a negative number that is out of range as too large if the field is
+     * unsigned, or if the distance to the field's maximum needs more than 63 bits. */
     bool over = wanted > most ||
                 (sets && wanted < least && (!field->has_sign || most - wanted > INT64_MAX));
     if ((over || wanted < least) && field->overflow != OVERFLOW_WRAP) {

@@ -1,43 +1,44 @@
 /*
- * The operations of BITFIELD: read from its words, and run on the few bytes that one of them
- * touches.  The command runs them for its answer, and the edit runs them on the value.
+ * Parses BITFIELD operations, and runs each on the few bytes that it touches. The command runs them
+ * to build its reply, and the edit runs them again to change the value.
  */
 #ifndef SIM_REDIS_OBJECT_BITFIELD_H
 #define SIM_REDIS_OBJECT_BITFIELD_H
 
 #include "sim/net/redis_string.h"
 
-#define BITFIELD_WORDS 4u /* of the longest operation */
-#define BITFIELD_BYTES 9u /* 64 bits that begin inside a byte */
+#define BITFIELD_WORDS 4u /* The arguments of the longest operation. */
+#define BITFIELD_BYTES 9u /* Enough for 64 bits that start in the middle of a byte. */
 
 enum bitfield_verb { BITFIELD_GET, BITFIELD_SET, BITFIELD_INCRBY, BITFIELD_OVERFLOW };
 enum bitfield_overflow { OVERFLOW_WRAP, OVERFLOW_SAT, OVERFLOW_FAIL };
 
 struct bitfield {
     enum bitfield_verb verb;
-    enum bitfield_overflow overflow; /* stays from one operation to the next */
+    enum bitfield_overflow overflow; /* Carries over to the next operation. */
     bool has_sign;
     uint32_t bits;
-    uint32_t offset; /* in bits */
+    uint32_t offset; /* In bits. */
     int64_t number;
-    uint32_t words; /* that the operation took */
+    uint32_t words; /* The number of arguments that the operation consumed. */
 };
 
-/* A bit's offset; `unit`: what #1 stands for, 0 where # is not allowed.  Returns NULL, or the
- * error. */
+/* Parses a bit offset. `unit` is the number of bits that #1 stands for, or 0 if # is not
+ * allowed. Returns NULL or an error message. */
 const char *bit_offset_read(struct string word, uint32_t unit, uint32_t *offset);
-/* The operation that `count` words begin with.  Returns NULL, or the error. */
+/* Parses the first operation in `count` arguments. Returns NULL or an error message. */
 const char *bitfield_read(const struct string *words, uint32_t count, struct bitfield *field);
 static inline bool bitfield_writes(const struct bitfield *field)
 {
     return field->verb == BITFIELD_SET || field->verb == BITFIELD_INCRBY;
 }
-/* How long a value is that holds all of the field. */
+/* Returns the length of the shortest value that contains the whole field. */
 static inline uint32_t bitfield_end(const struct bitfield *field)
 {
     return (uint32_t)(((uint64_t)field->offset + field->bits + 7) / 8);
 }
-/* `window`: the value from the field's first byte on.  False: OVERFLOW FAIL, nothing changes. */
+/* `window` holds the value's bytes starting at the field's first byte. Returns false, without
+ * changing anything, if OVERFLOW FAIL applies. */
 bool bitfield_run(const struct bitfield *field, uint8_t window[BITFIELD_BYTES], int64_t *answer);
 
 #endif

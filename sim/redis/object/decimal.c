@@ -1,9 +1,8 @@
 /*
- * Numbers with decimals, as the long double of x86-64 has them: 64 bits and an exponent.  See
- * decimal.h.
+ * Emulates the x86-64 long double, which has a 64-bit mantissa and an exponent. See decimal.h.
  *
- * Each step is exact and then rounded once, to the nearest number or to the even one of two.  So it
- * is the same as strtold(3), an addition, and printf("%.17Lf").
+ * Each step is computed exactly and then rounded once, to nearest with ties to even. The results
+ * therefore match strtold(3), addition, and printf("%.17Lf").
  */
 #include "sim/redis/object/decimal.h"
 
@@ -11,20 +10,19 @@
 
 __extension__ typedef unsigned __int128 wide;
 
-#define EXPONENT_MOST 16384 /* numbers are below 2^16384 ... */
-#define DIGITS_MOST   4933  /* ... and have so many digits before the point at most */
-#define DIGITS_LEAST  4950  /* zeros behind it, before a number is none */
+#define EXPONENT_MOST 16384 /* Finite numbers are below 2^16384. */
+#define DIGITS_MOST   4933  /* The maximum number of digits before the point. */
+#define DIGITS_LEAST  4950  /* The maximum number of leading zeros after the point. */
 #define BILLION       1000000000u
 #define DECIMALS      17u
 #define UNIT          100000000000000000u /* 10^DECIMALS */
 
-/* --- large whole numbers ------------------------------------------------------------------------
- */
+/* --- Big integers ----------------------------------------------------------------------------- */
 
 #define LIMBS 1100u
 
 struct large {
-    uint32_t count; /* of limbs; the highest is not 0 */
+    uint32_t count; /* The number of limbs. The highest limb is not 0. */
     uint32_t limbs[LIMBS];
 };
 
@@ -40,7 +38,7 @@ static void large_multiply(struct large *large, uint32_t by, uint32_t more)
         large->limbs[large->count++] = (uint32_t)carry;
 }
 
-/* Returns what is left over. */
+/* Returns the remainder. */
 static uint32_t large_divide(struct large *large, uint32_t by)
 {
     uint64_t rest = 0;
@@ -54,7 +52,7 @@ static uint32_t large_divide(struct large *large, uint32_t by)
     return (uint32_t)rest;
 }
 
-/* By 2^32 so many times. */
+/* Multiplies by 2^(32 * limbs). */
 static void large_shift(struct large *large, uint32_t limbs)
 {
     memmove(large->limbs + limbs, large->limbs, large->count * sizeof *large->limbs);
@@ -62,10 +60,9 @@ static void large_shift(struct large *large, uint32_t limbs)
     large->count += limbs;
 }
 
-/* --- rounding ------------------------------------------------------------------------------------
- */
+/* --- Rounding --------------------------------------------------------------------------------- */
 
-/* Without its `cut` lowest bits. */
+/* Rounds away the lowest `cut` bits. */
 static wide rounded(wide number, unsigned cut)
 {
     if (cut == 0)
@@ -84,7 +81,8 @@ static unsigned bits_of(wide number)
                      : 64u - (unsigned)__builtin_clzll(low);
 }
 
-/* Of number * 2^exponent.  The lowest of 126 bits may stand for all that come behind it. */
+/* Converts number * 2^exponent. The lowest of 126 bits may be a sticky bit for everything below
+ * it. */
 static struct decimal decimal_of(wide number, int32_t exponent, bool negative)
 {
     if (number == 0)
@@ -95,7 +93,7 @@ static struct decimal decimal_of(wide number, int32_t exponent, bool negative)
         exponent += (int32_t)bits - 64;
     }
     for (; bits_of(number) > 64; exponent++)
-        number >>= 1; /* rounding made it 2^64 */
+        number >>= 1; /* Rounding has carried to 2^64. */
     unsigned up = 64 - bits_of(number);
     return (struct decimal){.mantissa = (uint64_t)number << up,
                             .exponent = exponent - (int32_t)up,
@@ -103,7 +101,7 @@ static struct decimal decimal_of(wide number, int32_t exponent, bool negative)
                             .infinite = exponent - (int32_t)up + 64 > EXPONENT_MOST};
 }
 
-/* The same; `rest`: there is more behind its lowest bit. */
+/* Does the same for a big integer. `rest` is true if nonzero bits lie below its lowest bit. */
 static struct decimal decimal_of_large(const struct large *large, int32_t exponent, bool rest,
                                        bool negative)
 {
@@ -117,10 +115,10 @@ static struct decimal decimal_of_large(const struct large *large, int32_t expone
                       negative);
 }
 
-/* --- reading -------------------------------------------------------------------------------------
- */
+/* --- Parsing ---------------------------------------------------------------------------------- */
 
-/* Behind an "e": false when there are no digits, or something else. */
+/* Parses the exponent after an "e". Returns false unless it consists of an optional sign and
+ * digits. */
 static bool exponent_read(const char *c, const char *end, int32_t *exponent)
 {
     bool negative = c < end && *c == '-';
@@ -137,14 +135,14 @@ static bool exponent_read(const char *c, const char *end, int32_t *exponent)
     return true;
 }
 
-/* digits * 10^ten; *large holds the digits. */
+/* Returns *large * 10^ten. */
 static struct decimal scaled(struct large *large, int32_t ten, bool negative)
 {
     uint32_t limbs = 0;
     bool rest = false;
     for (; ten > 0; ten--)
         large_multiply(large, 10, 0);
-    if (ten < 0) { /* so many that more than 64 bits are left: 10^9 is less than 2^30 */
+    if (ten < 0) { /* Shift far enough that more than 64 bits remain (10^9 < 2^30). */
         limbs = (uint32_t)-ten * 10 / 3 / 32 + 4;
         limbs = limbs > large->count ? limbs - large->count + 1 : 0;
         limbs = limbs < 4 ? 4 : limbs;
@@ -196,8 +194,7 @@ bool decimal_read(struct string word, struct decimal *number)
     return !number->infinite;
 }
 
-/* --- adding --------------------------------------------------------------------------------------
- */
+/* --- Addition --------------------------------------------------------------------------------- */
 
 struct decimal decimal_sum(struct decimal one, struct decimal other)
 {
@@ -236,10 +233,9 @@ int decimal_compare(struct decimal one, struct decimal other)
     return difference.mantissa == 0 ? 0 : difference.negative ? -1 : 1;
 }
 
-/* --- writing -------------------------------------------------------------------------------------
- */
+/* --- Formatting ------------------------------------------------------------------------------- */
 
-/* mantissa * 2^exponent, of a whole number. */
+/* Writes the integer mantissa * 2^exponent. */
 static void whole_write(struct text *text, uint64_t mantissa, uint32_t exponent)
 {
     uint32_t groups[EXPONENT_MOST / 29 + 1], count = 0;

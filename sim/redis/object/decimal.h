@@ -1,6 +1,6 @@
 /*
- * Numbers with decimals as INCRBYFLOAT and HINCRBYFLOAT add them: to the last digit what Redis says
- * on x86-64, where it computes in a long double, in whole numbers alone.
+ * The floating-point arithmetic of INCRBYFLOAT and HINCRBYFLOAT. It uses only integers, but matches
+ * to the last digit the long double results of Redis on x86-64.
  */
 #ifndef SIM_REDIS_OBJECT_DECIMAL_H
 #define SIM_REDIS_OBJECT_DECIMAL_H
@@ -9,22 +9,23 @@
 #include "sim/net/redis_string.h"
 
 struct decimal {
-    uint64_t mantissa; /* its highest bit is set; 0: the number is 0 */
-    int32_t exponent;  /* the number is mantissa * 2^exponent */
+    uint64_t mantissa; /* The highest bit is set, unless the number is 0. */
+    int32_t exponent;  /* The value is mantissa * 2^exponent. */
     bool negative;
     bool infinite;
 };
 
-/* What text of the largest number takes, with its NUL. */
+/* The text size of the largest number, including its NUL. */
 #define DECIMAL_BYTES 5120u
 
-/* False: "ERR value is not a valid float". */
+/* Returns false where Redis replies "ERR value is not a valid float". */
 bool decimal_read(struct string word, struct decimal *number);
-/* Infinite also when it is no number: "ERR increment would produce NaN or Infinity". */
+/* NaN is also returned as infinite, because both give "ERR increment would produce NaN or
+ * Infinity". */
 struct decimal decimal_sum(struct decimal one, struct decimal other);
-/* -1, 0 or 1, as Redis compares the weights of SORT. */
+/* Returns -1, 0 or 1, as Redis compares the weights of SORT. */
 int decimal_compare(struct decimal one, struct decimal other);
-/* 17 decimals without zeros at their end: 3.1. */
+/* Writes up to 17 decimal places without trailing zeros, for example 3.1. */
 void decimal_write(struct text *text, struct decimal number);
 
 #endif

@@ -1,11 +1,11 @@
-/* A table from words to numbers.  See dict.h. */
+/* A hash table from strings to numbers, with incremental rehashing. See dict.h. */
 #include "sim/redis/object/dict.h"
 
 #include <string.h>
 
 #define SLOTS_FIRST 4u  /* DICT_HT_INITIAL_SIZE */
-#define EMPTY_MOST  10u /* free slots that a step passes */
-#define FILL_LEAST  10u /* percent: a table that is emptier shrinks (HASHTABLE_MIN_FILL) */
+#define EMPTY_MOST  10u /* The maximum number of empty slots that one rehash step skips. */
+#define FILL_LEAST  10u /* A table shrinks below this fill percentage (HASHTABLE_MIN_FILL). */
 
 static uint32_t hash_of(struct string word)
 {
@@ -22,8 +22,7 @@ static uint32_t *chain_of(const struct region *region, const struct dict_table *
     return (uint32_t *)arena_at(region, table->chains) + (hash & (table->slots - 1));
 }
 
-/* --- tables ------------------------------------------------------------------------------------
- */
+/* --- Tables ----------------------------------------------------------------------------------- */
 
 static void table_clear(struct region *region, struct dict_table *table)
 {
@@ -32,7 +31,7 @@ static void table_clear(struct region *region, struct dict_table *table)
     *table = (struct dict_table){0};
 }
 
-/* For so many rows. */
+/* Allocates a table for this many rows. */
 static bool table_new(struct region *region, struct dict_table *table, uint32_t rows)
 {
     uint32_t slots = SLOTS_FIRST;
@@ -53,7 +52,7 @@ static void row_link(const struct region *region, struct dict *dict, uint32_t pl
     dict->table.rows++;
 }
 
-/* _dictExpand: the table becomes the old one. */
+/* Starts rehashing into a new table, as _dictExpand does. */
 static bool resize(struct region *region, struct dict *dict, uint32_t rows)
 {
     struct dict_table table;
@@ -106,8 +105,7 @@ bool dict_settle(struct region *region, struct dict *dict)
     return true;
 }
 
-/* --- finding and making ------------------------------------------------------------------------
- */
+/* --- Lookup and insertion --------------------------------------------------------------------- */
 
 static struct dict_row *row_find(const struct region *region, const struct dict *dict,
                                  struct string word, uint32_t hash)
@@ -152,10 +150,10 @@ struct dict_row *dict_put(struct region *region, struct dict *dict, struct strin
     return row;
 }
 
-/* --- removing ----------------------------------------------------------------------------------
- */
+/* --- Removal ---------------------------------------------------------------------------------- */
 
-/* What points to a row: the chain's beginning or the row before.  *table: where it is. */
+/* Returns the link that points to a row, which is a chain head or the previous row's `next`.
+ * Sets *table to the table that has the row. */
 static uint32_t *link_to(const struct region *region, struct dict *dict, uint32_t place,
                          struct dict_table **table)
 {
@@ -182,7 +180,7 @@ static void links_move_up(const struct region *region, const struct dict_table *
         chains[i] -= chains[i] > place;
 }
 
-/* All behind a place that is free move up by one. */
+/* Closes the gap at `index` by shifting all later rows. */
 static void rows_move_up(const struct region *region, const struct dict *dict, uint32_t place)
 {
     uint32_t last = dict->rows.count - 1;

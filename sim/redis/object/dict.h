@@ -1,13 +1,14 @@
 /*
- * A table from words to numbers, as hashes, sets and sorted sets need it.
+ * A hash table from strings to numbers, used by hashes, sets and sorted sets.
  *
- * Its rows stand side by side.  When one goes, the last one takes its place, or in an ordered table
- * (a listpack has an order) all behind it move up.  So who looks at all rows step by step, from the
- * last to the first, misses none that stays: what moves, moves towards those still to come.
+ * The rows are stored contiguously. When a row is removed, the last row takes its place or, in an
+ * ordered table (which models a listpack), all later rows shift down. An incremental scan from the
+ * last row to the first therefore misses no row that stays, because rows only move toward the part
+ * that has not been visited yet.
  *
- * They are found as in dict.c of Redis 7.0: by chains, in a table of as many slots as rows.  A full
- * table is followed by one of twice the size, and each change moves a chain over.  Until the old
- * one is empty both take memory, and that is what dict_slots counts.
+ * Lookups work as in dict.c of Redis 7.0, by chaining in a table with as many slots as rows. A full
+ * table is rehashed incrementally into one of twice the size, and each change moves one chain. Both
+ * tables use memory until the old one is empty, which dict_slots accounts for.
  */
 #ifndef SIM_REDIS_OBJECT_DICT_H
 #define SIM_REDIS_OBJECT_DICT_H
@@ -16,39 +17,41 @@
 #include "sim/net/redis_string.h"
 
 struct dict_row {
-    ref at; /* of the word's bytes, closed by a NUL */
+    ref at; /* The key's bytes, followed by a NUL. */
     uint32_t bytes;
     uint32_t hash;
-    uint32_t next;  /* place + 1 of the next row of its chain */
-    uint64_t value; /* its owner's */
+    uint32_t next;  /* The index plus 1 of the next row in the chain. */
+    uint64_t value; /* Defined by the dict's owner. */
 };
 
 struct dict_table {
-    ref chains;     /* u32: place + 1 of the first row of each, 0 none */
-    uint32_t slots; /* a power of two, or 0 */
+    ref chains;     /* u32: the index plus 1 of each chain's first row, or 0. */
+    uint32_t slots; /* A power of two, or 0. */
     uint32_t rows;
 };
 
 struct dict {
     struct vector rows; /* struct dict_row */
     struct dict_table table;
-    struct dict_table old; /* its rows move to `table` */
-    uint32_t moved;        /* so many chains of it */
-    uint32_t ordered; /* 1: rows keep the order in which they came; for a few hundred at most */
+    struct dict_table old; /* The table that is being rehashed into `table`. */
+    uint32_t moved;        /* The number of its chains that have been moved. */
+    /* 1 if the rows keep their insertion order, which is only meant for a few hundred rows. */
+    uint32_t ordered;
 };
 
-/* NULL: it is not there. */
+/* Returns NULL if the key is absent. */
 struct dict_row *dict_find(const struct region *region, const struct dict *dict,
                            struct string word);
-/* Finds it or makes it; *made says which.  NULL: the region is full. */
+/* Finds or inserts a key, and sets *created accordingly. Returns NULL if the region is full. */
 struct dict_row *dict_put(struct region *region, struct dict *dict, struct string word, bool *made);
-/* What its value stands for is its owner's to give back, before. */
+/* The owner must first free anything that the row's value refers to. */
 void dict_remove(struct region *region, struct dict *dict, const struct dict_row *row);
 void dict_clear(struct region *region, struct dict *dict);
 
-/* One more chain moves: Redis does so whenever it looks something up for a change, too. */
+/* Rehashes one more chain. Redis also does this whenever it looks up a key in order to change
+ * it. */
 void dict_step(struct region *region, struct dict *dict);
-/* All rows into one table, as a value gets it that changes its encoding. */
+/* Rehashes all rows into a single table, as happens when a value changes its encoding. */
 bool dict_settle(struct region *region, struct dict *dict);
 
 static inline struct dict_row *dict_at(const struct region *region, const struct dict *dict,
@@ -60,7 +63,7 @@ static inline struct string dict_word(const struct region *region, const struct 
 {
     return (struct string){arena_at(region, row->at), row->bytes};
 }
-/* Of eight bytes each in Redis. */
+/* Returns the slots of both tables. Each takes eight bytes in Redis. */
 static inline uint64_t dict_slots(const struct dict *dict)
 {
     return (uint64_t)dict->table.slots + dict->old.slots;

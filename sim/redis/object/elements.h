@@ -1,4 +1,4 @@
-/* An element of a list: an item of its sequence. */
+/* Access to a list's elements, which are the items of its sequence. */
 #ifndef SIM_REDIS_OBJECT_ELEMENTS_H
 #define SIM_REDIS_OBJECT_ELEMENTS_H
 

@@ -1,4 +1,4 @@
-/* The registers of a HyperLogLog in both encodings, byte for byte as Redis 7.0 writes them. */
+/* Implements both HyperLogLog encodings, byte for byte as Redis 7.0 writes them. */
 #include <string.h>
 
 #include "sim/redis/maths/cardinality.h"
@@ -6,14 +6,14 @@
 
 #define ENCODING_AT 4u
 #define COUNT_AT    8u
-#define STALE       0x80u /* in the last byte of the head */
+#define STALE       0x80u /* A flag in the last byte of the header. */
 #define INDEX_BITS  14u
 
 #define SPARSE_BYTES_MOST 3000u /* hll-sparse-max-bytes */
 #define SPARSE_RANK_MOST  32u
 #define RANK_RUN_MOST     4u
 #define SHORT_ZEROS_MOST  64u
-#define JOIN_STEPS        5u /* Redis looks so far for runs that can be one */
+#define JOIN_STEPS        5u /* Redis checks this many runs for merging. */
 
 enum { DENSE, SPARSE };
 
@@ -42,7 +42,7 @@ bool hll_cached(struct string value, uint64_t *count)
     return *count >> 63 == 0;
 }
 
-/* --- dense: six bits each, the lowest first --------------------------------------------------- */
+/* --- Dense encoding: six bits per register, least significant first --------------------------- */
 
 static uint8_t dense_get(const uint8_t *value, uint32_t index)
 {
@@ -60,14 +60,14 @@ static void dense_set(uint8_t *value, uint32_t index, uint8_t rank)
         at[1] ^= (uint8_t)(flips >> 8);
 }
 
-/* --- sparse: 00llllll and 01llllll llllllll are zeros, 1rrrrrll has a rank -------------------- */
+/* --- Sparse encoding: 00llllll and 01llllll llllllll are zeros, 1rrrrrll has a rank ----------- */
 
 struct run {
     uint32_t length, bytes;
     uint8_t rank;
 };
 
-/* Half a run at the end goes on with a zero byte, as the string does in Redis. */
+/* A run that is cut off at the end reads a zero byte, the string's terminator in Redis. */
 static struct run run_at(struct string value, uint32_t place)
 {
     uint32_t code = (uint8_t)value.at[place];
@@ -79,7 +79,7 @@ static struct run run_at(struct string value, uint32_t place)
     return (struct run){((code & 63) << 8 | low) + 1, 2, 0};
 }
 
-/* Returns how many bytes it wrote. */
+/* Returns the number of bytes written. */
 static uint32_t run_write(uint8_t *to, uint8_t rank, uint32_t length)
 {
     if (length == 0)
@@ -123,7 +123,7 @@ static enum hll_result dense_raise(struct hll *hll, uint32_t index, uint8_t rank
     return HLL_CHANGED;
 }
 
-/* The run that has the register is cut in three. */
+/* In the sparse encoding, the run that contains the register is split into three. */
 enum hll_result hll_raise(struct hll *hll, uint32_t index, uint8_t rank)
 {
     if (hll_is_dense(hll_value(hll)) || rank > SPARSE_RANK_MOST)
@@ -150,7 +150,7 @@ enum hll_result hll_raise(struct hll *hll, uint32_t index, uint8_t rank)
     return HLL_CHANGED;
 }
 
-/* --- both ------------------------------------------------------------------------------------- */
+/* --- Both encodings --------------------------------------------------------------------------- */
 
 bool hll_merge(uint8_t registers[HLL_REGISTERS], struct string value)
 {
@@ -197,7 +197,7 @@ struct hll hll_copy(void *room, struct string value)
     return (struct hll){memcpy(room, value.at, value.bytes), value.bytes};
 }
 
-/* Austin Appleby's MurmurHash64A, with the seed of Redis. */
+/* Austin Appleby's MurmurHash64A, with Redis's seed. */
 static uint64_t murmur(struct string word)
 {
     const uint64_t factor = 0xc6a4a7935bd1e995u;
@@ -212,7 +212,8 @@ static uint64_t murmur(struct string word)
     return hash ^ hash >> 47;
 }
 
-/* The lowest bits of the hash choose the register; the rank is the place of the next 1. */
+/* The lowest bits of the hash choose the register, and the rank is the position of the next 1
+ * bit. */
 enum hll_result hll_add(struct hll *hll, struct string element)
 {
     uint64_t hash = murmur(element);

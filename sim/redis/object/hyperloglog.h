@@ -1,7 +1,7 @@
 /*
- * A HyperLogLog in the bytes of a string, as Redis 7.0 keeps it: "HYLL", the encoding, three unused
- * bytes, the last count in eight, and 16,384 registers.  Dense, each register has six bits; sparse,
- * runs of equal registers take one or two bytes.
+ * A HyperLogLog stored in a string, in the format of Redis 7.0: "HYLL", the encoding, three unused
+ * bytes, an eight-byte cached count, and 16,384 registers. The dense encoding uses six bits per
+ * register. The sparse encoding uses one or two bytes per run of equal registers.
  */
 #ifndef SIM_REDIS_OBJECT_HYPERLOGLOG_H
 #define SIM_REDIS_OBJECT_HYPERLOGLOG_H
@@ -12,25 +12,25 @@
 #define HLL_HEAD_BYTES  16u
 #define HLL_DENSE_BYTES (HLL_HEAD_BYTES + HLL_REGISTERS * 6 / 8)
 
-/* A copy that can be changed. */
+/* A mutable copy. */
 struct hll {
     uint8_t *at;
     uint32_t bytes;
 };
 enum hll_result { HLL_SAME, HLL_CHANGED, HLL_DAMAGED };
 
-/* All other functions take only values of which this is true. */
+/* Checks that the value is a HyperLogLog. The other functions require a value that passes. */
 bool hll_is(struct string value);
 bool hll_is_dense(struct string value);
-/* False: it changed since it was counted. */
+/* Returns false if the cached count is stale. */
 bool hll_cached(struct string value, uint64_t *count);
-/* Raises each register to that of the value.  False: the value is damaged. */
+/* Raises each register to at least that of the value. Returns false if the value is corrupt. */
 bool hll_merge(uint8_t registers[HLL_REGISTERS], struct string value);
 uint64_t hll_count(const uint8_t registers[HLL_REGISTERS]);
 
-/* Bytes that a copy of the value needs, whatever is added to it. */
+/* Returns the buffer size that a copy of the value needs, whatever is added to it. */
 uint32_t hll_room(struct string value);
-/* A value of no bytes gives an empty HyperLogLog. */
+/* An empty value gives an empty HyperLogLog. */
 struct hll hll_copy(void *room, struct string value);
 static inline struct string hll_value(const struct hll *hll)
 {
@@ -38,9 +38,9 @@ static inline struct string hll_value(const struct hll *hll)
 }
 enum hll_result hll_add(struct hll *hll, struct string element);
 enum hll_result hll_raise(struct hll *hll, uint32_t index, uint8_t rank);
-bool hll_make_dense(struct hll *hll); /* false: it is damaged */
+bool hll_make_dense(struct hll *hll); /* Returns false if the value is corrupt. */
 void hll_forget_count(struct hll *hll);
-/* Counts, and keeps the count in the head.  False: it is damaged. */
+/* Computes the count and caches it in the header. Returns false if the value is corrupt. */
 bool hll_keep_count(struct hll *hll);
 
 #endif

@@ -1,11 +1,11 @@
-/* How many bytes elements take in a listpack, and commands in a rewritten log. */
+/* Computes the sizes of listpack elements, RDB strings, and the commands of a rewritten AOF. */
 #include "sim/net/resp.h"
 #include "sim/redis/key_sizes.h"
 #include "sim/redis/object/object.h"
 
 #define ITEMS_A_COMMAND 64u /* AOF_REWRITE_ITEMS_PER_CMD */
 
-/* lpEncodeIntegerGetType; 0: it is no integer. */
+/* Follows lpEncodeIntegerGetType. Returns 0 if the element is not an integer. */
 static uint32_t integer_bytes(struct string element)
 {
     int64_t number;
@@ -30,7 +30,7 @@ uint32_t listpack_bytes(struct string element)
     uint32_t coded = integer_bytes(element);
     if (coded == 0)
         coded = element.bytes + (element.bytes < 64 ? 1 : element.bytes < 4096 ? 2 : 5);
-    /* Its length once more, behind it. */
+    /* The element's length is repeated after it. */
     return coded + (coded < 128 ? 1 : coded < 16384 ? 2 : coded < 2097152 ? 3 : 4);
 }
 
@@ -47,7 +47,7 @@ uint64_t rewrite_heads_bytes(uint32_t name_bytes, uint32_t key_bytes, uint32_t c
     return rest == 0 ? bytes : bytes + head_bytes(name_bytes, key_bytes, rest * words);
 }
 
-/* rdbSaveRawString, without compression. */
+/* Follows rdbSaveRawString, without compression. */
 uint64_t rdb_word_bytes(struct string word)
 {
     int64_t number;

@@ -1,6 +1,4 @@
-/*
- * What commands read in hashes and sets, whatever their encoding.
- */
+/* Access to the members of hashes and sets, independent of their encoding. */
 #ifndef SIM_REDIS_OBJECT_MEMBERS_H
 #define SIM_REDIS_OBJECT_MEMBERS_H
 
@@ -8,14 +6,14 @@
 
 #define MEMBER_DIGITS 24u
 
-/* --- object_set.c: integers in the order of their values, or words ------------------------------
- */
+/* --- object_set.c: sorted integers or strings ------------------------------------------------- */
 
 bool set_has(const struct region *region, const struct object *set, struct string word);
-/* The member i of object_count; an integer is spelled out in `digits`. */
+/* Returns member `i`, which must be below object_count. An integer is formatted into `digits`. */
 struct string set_member(const struct region *region, const struct object *set, uint32_t i,
                          char digits[MEMBER_DIGITS]);
-/* Into a set that no key has: the result of SUNION.  Its type is set before. */
+/* Adds to a set that belongs to no key, such as the result of SUNION. Its type must already be
+ * set. */
 void set_add(struct region *region, struct object *set, struct string word);
 void set_release(struct region *region, struct object *set);
 

@@ -1,4 +1,4 @@
-/* Values that are changed piece by piece: their kinds, and edits as the journal keeps them. */
+/* The table of object types, and the packing of edits for the journal. */
 #include "sim/redis/object/object.h"
 
 const struct object_kind *const object_kinds[OBJECT_TYPES] = {
@@ -25,8 +25,7 @@ enum object_type edit_type(enum edit_op op)
     return edits[op].type;
 }
 
-/* --- packed: the operation in a byte, then the words --------------------------------------------
- */
+/* --- Packed edits: one byte for the operation, followed by the arguments ---------------------- */
 
 uint32_t edit_packed_bytes(const struct string *words, uint32_t count)
 {

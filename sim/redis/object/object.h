@@ -1,9 +1,11 @@
 /*
- * Values that are changed piece by piece: lists, sets, sorted sets, hashes, and strings that grow.
+ * Redis values that are modified incrementally: lists, sets, sorted sets, hashes, streams, and
+ * strings that grow.
  *
- * A value that was set at once stands in the journal, and needs none of this.  All of an object is
- * in the arena: it is copied with the world.  Each change comes as an edit, a command of the log,
- * so a live store, a replica and a start from files do the same.
+ * A value that was set in one piece is stored in the journal and needs no object. An object lives
+ * entirely in the arena, so it is copied with the world. Every change arrives as an edit, which is
+ * an AOF command, so a live server, a replica and a server that loads its files all behave the
+ * same.
  */
 #ifndef SIM_REDIS_OBJECT_OBJECT_H
 #define SIM_REDIS_OBJECT_OBJECT_H
@@ -24,28 +26,31 @@ enum object_type {
 };
 
 struct object {
-    uint32_t type;  /* enum object_type */
-    uint32_t large; /* it has the encoding for many or long elements, and keeps it */
+    uint32_t type; /* enum object_type */
+    /* The object has switched permanently to the encoding for many or long elements. */
+    uint32_t large;
     struct dict dict;
     struct sequence order;
     union {
         struct {
-            ref text; /* of a string: so many bytes, closed by a NUL */
+            ref text; /* A string's bytes, followed by a NUL. */
             uint32_t text_bytes, text_limit;
         };
         struct {
-            ref head;                  /* of a stream: struct xstream */
-            uint32_t length, commands; /* its entries, and its commands in a rewritten log */
+            ref head; /* A stream's struct xstream. */
+            /* The stream's entries, and its commands in a rewritten AOF. */
+            uint32_t length, commands;
         };
     };
-    uint32_t longest; /* element that it ever had */
-    /* With more elements, or longer ones, it becomes large: the store's settings, at each edit. */
+    uint32_t longest; /* The longest element that the object has ever had. */
+    /* The object becomes large beyond these limits, which are copied from the server's settings
+     * at each edit. */
     uint32_t entries_most, value_most;
-    /* Running sums, so that no size needs a walk over all elements.  What they count is the kind's:
-     */
-    uint64_t packed; /* in one piece of memory, as a listpack */
-    uint64_t loose;  /* one by one */
-    uint64_t bulks;  /* as RESP writes them */
+    /* Running totals, so that computing a size needs no scan. Their exact meaning depends on the
+     * type. */
+    uint64_t packed; /* The bytes in a contiguous encoding, such as a listpack. */
+    uint64_t loose;  /* The bytes when the elements are allocated individually. */
+    uint64_t bulks;  /* The bytes as RESP bulk strings. */
 };
 
 static inline uint32_t object_count(const struct object *object)
@@ -62,62 +67,63 @@ enum edit_op {
     EDITS
 };
 
-/* An edit as the journal keeps it. */
+/* An edit as the journal stores it. */
 struct edit {
     enum edit_op op;
-    const char *words; /* packed (sim/net/redis_string.h) */
+    const char *words; /* The packed arguments (sim/net/redis_string.h). */
     const char *end;
 };
 uint32_t edit_packed_bytes(const struct string *words, uint32_t count);
 void edit_pack(char *to, enum edit_op op, const struct string *words, uint32_t count);
 struct edit edit_unpack(const char *at, uint32_t bytes);
-const char *edit_command(enum edit_op op); /* "HSET" */
+const char *edit_command(enum edit_op op); /* For example, "HSET". */
 enum object_type edit_type(enum edit_op op);
 
-/* Bytes of a value without its key: in memory with the object's head, in a snapshot, and as the
- * commands of a rewritten log, which name the key. */
+/* The size of a value without its key: in memory (including the object header), in a snapshot,
+ * and as commands in a rewritten AOF (which do include the key). */
 struct object_sizes {
     uint64_t memory, rdb, aof;
 };
 
-/* Elements of a value as the words of one edit, by which another key gets the same (RENAME, COPY).
- */
+/* A batch of a value's elements, as the arguments of an edit that copies them to another key
+ * (RENAME, COPY). */
 #define PIECE_WORDS 128u
 struct object_piece {
-    uint32_t next;                    /* how many elements came before: 0 at first */
-    uint32_t count;                   /* of words */
-    struct string words[PIECE_WORDS]; /* of the object itself, or in `digits` */
-    char digits[PIECE_WORDS / 2][32]; /* room for scores, which are no words */
+    uint32_t next;                    /* The number of elements already returned, initially 0. */
+    uint32_t count;                   /* The number of arguments. */
+    struct string words[PIECE_WORDS]; /* These point into the object or into `digits`. */
+    char digits[PIECE_WORDS / 2][32]; /* Buffers for scores, which are not stored as strings. */
 };
 
 struct object_kind {
-    const char *name; /* TYPE says it */
+    const char *name; /* The name that TYPE returns. */
     void (*edit)(struct region *region, struct object *object, const struct edit *edit);
     void (*sizes)(const struct object *object, uint32_t key_bytes, struct object_sizes *sizes);
-    /* MEMORY USAGE, without the key: what Redis asks for, and it looks at `samples` elements. */
+    /* Computes MEMORY USAGE without the key, from the sizes that Redis requests from its
+     * allocator. It samples `samples` elements. */
     uint64_t (*usage)(const struct region *region, const struct object *object, uint32_t samples);
     const char *(*encoding)(const struct object *object);
-    void (*release)(struct region *region, struct object *object); /* what its elements take */
-    /* The words of the edit `refill` from the element `next` on, which goes behind them; as many as
-     * there is room for.  False: there are no more elements. */
+    void (*release)(struct region *region, struct object *object); /* Frees the elements. */
+    /* Fills `piece` with as many arguments for the `refill` edit as fit, starting at element
+     * `next`, and advances `next`. Returns false if there are no more elements. */
     bool (*piece)(const struct region *region, const struct object *object,
                   struct object_piece *piece);
-    enum edit_op refill; /* EDIT_HSET: pairs of words */
+    enum edit_op refill; /* The edit that inserts a piece, such as EDIT_HSET for pairs. */
 };
 void object_set_text(struct region *region, struct object *string, struct string text);
 extern const struct object_kind *const object_kinds[OBJECT_TYPES];
 extern const struct object_kind string_kind, list_kind, set_kind, zset_kind, hash_kind,
     xstream_kind;
 
-/* --- listpack.c: elements in one piece of memory (listpack.c of Redis 7.0) ---------------------
- */
+/* --- listpack.c: encoded sizes (listpack.c of Redis 7.0) -------------------------------------- */
 
-#define LISTPACK_EMPTY 7u /* its head and its end */
+#define LISTPACK_EMPTY 7u /* The header and the end marker. */
 uint32_t listpack_bytes(struct string element);
-/* Commands of so many elements each in a rewritten log (AOF_REWRITE_ITEMS_PER_CMD): their heads.
- * `words`: for each element. */
+/* Returns the size of the command headers for `count` elements in a rewritten AOF, which has
+ * AOF_REWRITE_ITEMS_PER_CMD elements per command. `words` is the number of arguments per
+ * element. */
 uint64_t rewrite_heads_bytes(uint32_t name_bytes, uint32_t key_bytes, uint32_t count,
                              uint32_t words);
-uint64_t rdb_word_bytes(struct string word); /* in a snapshot, by itself */
+uint64_t rdb_word_bytes(struct string word); /* The size of a standalone string in a snapshot. */
 
 #endif

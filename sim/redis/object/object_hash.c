@@ -1,23 +1,23 @@
 /*
- * Hashes: a listpack of at most 512 fields of at most 64 bytes, beyond that a hash table.
+ * Implements hashes. By default, a hash is a listpack while it has at most 512 fields of at most 64
+ * bytes, and a hash table beyond that.
  *
- * Memory and files were measured at redis-server 7.0.15 for hashes of 1 to 100,000 fields, and are
- * met to the byte.
+ * The memory and file sizes match, to the byte, measurements of redis-server 7.0.15 for hashes of 1
+ * to 100,000 fields.
  */
 #include "sim/redis/key_sizes.h"
 #include "sim/redis/object/members.h"
 
 #define ROBJ_BYTES       16u
-#define DICT_BYTES       64u /* 56, in jemalloc's class */
+#define DICT_BYTES       64u /* 56, rounded up to jemalloc's size class. */
 #define DICT_ASKED       56u
-#define DICT_ENTRY_BYTES 32u /* 24, in jemalloc's class */
+#define DICT_ENTRY_BYTES 32u /* 24, rounded up to jemalloc's size class. */
 #define ENTRY_ASKED      24u
 
-/* --- sums --------------------------------------------------------------------------------------
- */
+/* --- Running totals --------------------------------------------------------------------------- */
 
-/* packed: bytes in the listpack, of a hash table those in a snapshot.  loose: memory, of a hash
- * table only. */
+/* Adds a field to the totals or removes it. `packed` counts listpack bytes or, for a hash table,
+ * snapshot bytes. `loose` counts memory, and only for a hash table. */
 static void field_count(const struct region *region, struct object *hash,
                         const struct dict_row *row, bool in)
 {
@@ -34,7 +34,7 @@ static void field_count(const struct region *region, struct object *hash,
     hash->loose += in ? loose : 0 - loose;
 }
 
-/* hashTypeConvert: it stays a hash table. */
+/* Converts to a hash table permanently, as hashTypeConvert does. */
 static void hash_spread(struct region *region, struct object *hash)
 {
     hash->large = 1;
@@ -45,8 +45,7 @@ static void hash_spread(struct region *region, struct object *hash)
         field_count(region, hash, dict_at(region, &hash->dict, i), true);
 }
 
-/* --- edits -------------------------------------------------------------------------------------
- */
+/* --- Edits ------------------------------------------------------------------------------------ */
 
 static void value_release(struct region *region, const struct dict_row *row)
 {
@@ -76,7 +75,8 @@ static void field_set(struct region *region, struct object *hash, struct string 
         field_count(region, hash, row, false);
         value_release(region, row);
     } else if (hash->large != 0) {
-        dict_step(region, &hash->dict); /* it was looked for before it was added */
+        /* Redis looks the field up before adding it, which is another step. */
+        dict_step(region, &hash->dict);
     }
     value_write(region, row, value);
     field_count(region, hash, row, true);
@@ -102,8 +102,7 @@ static void hash_edit(struct region *region, struct object *hash, const struct e
     }
 }
 
-/* --- sizes -------------------------------------------------------------------------------------
- */
+/* --- Sizes ------------------------------------------------------------------------------------ */
 
 static void hash_sizes(const struct object *hash, uint32_t key_bytes, struct object_sizes *sizes)
 {

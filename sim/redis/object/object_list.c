@@ -1,26 +1,28 @@
 /*
- * Lists: a quicklist, which is a chain of listpacks of at most 8 KB (list-max-listpack-size -2).
+ * Implements Redis lists as a quicklist: a chain of listpacks of at most 8 KB each
+ * (list-max-listpack-size -2).
  *
- * A piece of the sequence is such a listpack, and its weight the listpack's bytes.  Memory and
- * files were measured at redis-server 7.0.15 for lists of 1 to 5,000 elements, and are met to the
- * byte.
+ * Each piece of the sequence is one listpack, and its weight is the listpack's size in bytes.
+ * Memory and file sizes were measured on redis-server 7.0.15 for lists of 1 to 5,000 elements, and
+ * match to the byte.
  */
 #include "sim/redis/key_sizes.h"
 #include "sim/redis/object/elements.h"
 
-#define NODE_MOST       8192u /* of a listpack, with what an element may take beside its bytes */
-#define NODE_MARGIN     8u    /* SIZE_ESTIMATE_OVERHEAD */
-#define MERGE_SAVES     11u   /* what Redis thinks that two listpacks share */
+/* Maximum size of a listpack, including the overhead of a new element. */
+#define NODE_MOST       8192u
+#define NODE_MARGIN     8u  /* SIZE_ESTIMATE_OVERHEAD */
+#define MERGE_SAVES     11u /* Bytes that Redis assumes a merge of two listpacks saves. */
 #define QUICKLIST_BYTES 48u
 #define NODE_BYTES      48u
 #define ROBJ_BYTES      16u
 #define QUICKLIST_ASKED 40u
 #define NODE_ASKED      40u
 
-/* --- sums --------------------------------------------------------------------------------------
- */
+/* --- Size accounting -------------------------------------------------------------------------- */
 
-/* loose: nodes in memory; packed: in a snapshot.  What a node takes goes out before it changes. */
+/* Adds a node's sizes to the list's totals, or subtracts them: `loose` is memory and `packed` is
+ * RDB bytes. A node must be subtracted before it changes. */
 static void node_count(struct object *list, uint32_t weight, bool in)
 {
     uint64_t memory = NODE_BYTES + jemalloc_bytes(weight);
@@ -46,8 +48,7 @@ static bool node_fits(const struct region *region, const struct object *list, ui
     return node->weight + bytes + NODE_MARGIN <= NODE_MOST;
 }
 
-/* --- coming and going --------------------------------------------------------------------------
- */
+/* --- Inserting and removing elements ---------------------------------------------------------- */
 
 static void element_write(struct region *region, struct object *list, struct element *element,
                           struct string word)
@@ -66,7 +67,7 @@ static uint32_t node_weight(const struct region *region, const struct object *li
     return sequence_piece(region, &list->order, piece)->weight;
 }
 
-/* What stands from a place on becomes a node of its own. */
+/* Moves the elements from `place` onward into a new node. */
 static bool node_cut(struct region *region, struct object *list, struct sequence_place place)
 {
     uint32_t weight = 0;
@@ -81,7 +82,7 @@ static bool node_cut(struct region *region, struct object *list, struct sequence
     return true;
 }
 
-/* A node and the next one become one where both fit (_quicklistNodeAllowMerge). */
+/* Merges a node with the next one if the result fits (_quicklistNodeAllowMerge). */
 static bool nodes_merge(struct region *region, struct object *list, uint32_t piece)
 {
     if (piece + 1 >= list->order.pieces.count)
@@ -95,8 +96,8 @@ static bool nodes_merge(struct region *region, struct object *list, uint32_t pie
     return true;
 }
 
-/* Around a node that was cut: the two before it, the two behind it, then itself with its
- * neighbours (_quicklistMergeNodes). */
+/* Tries merges around a node after a split: the two nodes before it, the two after it, and then
+ * the node with its neighbours (_quicklistMergeNodes). */
 static void nodes_merge_around(struct region *region, struct object *list, uint32_t piece)
 {
     if (piece >= 2 && nodes_merge(region, list, piece - 2))
@@ -107,7 +108,7 @@ static void nodes_merge_around(struct region *region, struct object *list, uint3
     nodes_merge(region, list, piece);
 }
 
-/* Into a node, or a new one before it. */
+/* Stores an element at `place`. With `in_new`, it goes into a new node before that node. */
 static void element_put(struct region *region, struct object *list, struct sequence_place place,
                         bool in_new, struct string word)
 {
@@ -119,7 +120,7 @@ static void element_put(struct region *region, struct object *list, struct seque
     node_weigh(region, list, place.piece, listpack_bytes(word));
 }
 
-/* At an end. */
+/* Adds an element at the head or the tail. */
 static void element_push(struct region *region, struct object *list, bool left, struct string word)
 {
     struct sequence *order = &list->order;
@@ -134,7 +135,8 @@ static void element_push(struct region *region, struct object *list, bool left, 
     element_put(region, list, place, !fits, word);
 }
 
-/* Beside another one (_quicklistInsert): a full node gives way to its neighbour, or is cut. */
+/* Inserts an element next to a pivot (_quicklistInsert). If the pivot's node is full, the
+ * element goes into a neighbouring or new node, or the node is split. */
 static void element_insert(struct region *region, struct object *list, struct sequence_place pivot,
                            bool behind, struct string word)
 {
@@ -152,14 +154,14 @@ static void element_insert(struct region *region, struct object *list, struct se
         place.item = fits ? sequence_piece(region, order, place.piece)->count : 0;
         element_put(region, list, place, !fits, word);
     } else if (node_cut(region, list, place)) {
-        /* The half without the pivot gets it. */
+        /* The element goes into the half that does not contain the pivot. */
         place = behind ? (struct sequence_place){node + 1, 0} : place;
         element_put(region, list, place, false, word);
         nodes_merge_around(region, list, behind ? node : node + 1);
     }
 }
 
-/* Its node stays, however long the new one is. */
+/* Replaces an element. The node is never split, however long the new value is. */
 static void element_replace(struct region *region, struct object *list, struct sequence_place place,
                             struct string word)
 {
@@ -185,8 +187,7 @@ static void element_remove(struct region *region, struct object *list, struct se
     sequence_remove(region, &list->order, place);
 }
 
-/* --- edits -------------------------------------------------------------------------------------
- */
+/* --- Edits ------------------------------------------------------------------------------------ */
 
 static void push(struct region *region, struct object *list, const struct edit *edit)
 {
@@ -202,7 +203,7 @@ static void pop(struct region *region, struct object *list, int64_t count, bool 
                        sequence_find(region, &list->order, left ? 0 : list->order.count - 1));
 }
 
-/* From the left, at most `most` of them. */
+/* Removes up to `max_count` elements equal to `word`, starting at the head. */
 static void remove_from_left(struct region *region, struct object *list, uint32_t most,
                              struct string word)
 {
@@ -216,7 +217,7 @@ static void remove_from_left(struct region *region, struct object *list, uint32_
             place.item++;
             continue;
         }
-        element_remove(region, list, place); /* the next one stands there now */
+        element_remove(region, list, place); /* `place` now refers to the next element. */
         most--;
     }
 }
@@ -281,8 +282,7 @@ static void list_edit(struct region *region, struct object *list, const struct e
     }
 }
 
-/* --- sizes -------------------------------------------------------------------------------------
- */
+/* --- Sizes ------------------------------------------------------------------------------------ */
 
 static void list_sizes(const struct object *list, uint32_t key_bytes, struct object_sizes *sizes)
 {

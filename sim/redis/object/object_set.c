@@ -1,22 +1,21 @@
 /*
- * Sets: an intset of at most 512 integers, which stand in the order of their values; beyond that,
- * and for other words, a hash table.
+ * Implements Redis sets. A set of at most 512 integers is a sorted intset. A larger set, or one
+ * with other members, is a hash table.
  *
- * Memory and files were measured at redis-server 7.0.15 for sets of 1 to 100,000 members, and are
- * met to the byte.
+ * Memory and file sizes were measured on redis-server 7.0.15 for sets of 1 to 100,000 members, and
+ * match to the byte.
  */
 #include "sim/redis/key_sizes.h"
 #include "sim/redis/object/members.h"
 
 #define INTSET_HEAD      8u
 #define ROBJ_BYTES       16u
-#define DICT_BYTES       64u /* 56, in jemalloc's class */
+#define DICT_BYTES       64u /* 56 bytes, rounded up to a jemalloc size class. */
 #define DICT_ASKED       56u
-#define DICT_ENTRY_BYTES 32u /* 24, in jemalloc's class */
+#define DICT_ENTRY_BYTES 32u /* 24 bytes, rounded up to a jemalloc size class. */
 #define ENTRY_ASKED      24u
 
-/* --- integers ----------------------------------------------------------------------------------
- */
+/* --- Intset encoding -------------------------------------------------------------------------- */
 
 static int64_t integer_at(const struct region *region, const struct object *set, uint32_t i)
 {
@@ -26,7 +25,7 @@ static int64_t integer_at(const struct region *region, const struct object *set,
     return number;
 }
 
-/* Where it is, or belongs. */
+/* Returns the index of the number, or the index at which to insert it. */
 static uint32_t integer_find(const struct region *region, const struct object *set, int64_t number,
                              bool *there)
 {
@@ -44,7 +43,8 @@ static uint32_t integer_find(const struct region *region, const struct object *s
     return high;
 }
 
-/* Each takes as many bytes as the longest one that ever was in it (INTSET_ENC_INT16 ...). */
+/* Returns the bytes that a number needs (INTSET_ENC_INT16 ...). Every member of an intset has
+ * the width of the widest number that it ever contained. */
 static uint32_t width_of(int64_t number)
 {
     return number >= INT16_MIN && number <= INT16_MAX   ? 2
@@ -68,10 +68,10 @@ static void integer_add(struct region *region, struct object *set, int64_t numbe
     set->longest = width > set->longest ? width : set->longest;
 }
 
-/* --- words -------------------------------------------------------------------------------------
- */
+/* --- Hash table encoding ---------------------------------------------------------------------- */
 
-/* packed: bytes in a snapshot; loose: memory. */
+/* Adds a member's sizes to the totals, or subtracts them: `packed` is RDB bytes and `loose` is
+ * memory. */
 static void word_count(struct object *set, struct string word, bool in)
 {
     uint64_t packed = rdb_word_bytes(word), loose = DICT_ENTRY_BYTES + sds_bytes(word.bytes);
@@ -88,7 +88,7 @@ static void word_add(struct region *region, struct object *set, struct string wo
         word_count(set, word, true);
 }
 
-/* setTypeConvert: it stays a hash table. */
+/* Converts an intset to a hash table (setTypeConvert). It is never converted back. */
 static void set_spread(struct region *region, struct object *set)
 {
     char digits[MEMBER_DIGITS];
@@ -102,8 +102,7 @@ static void set_spread(struct region *region, struct object *set)
     set->large = 1;
 }
 
-/* --- reading -----------------------------------------------------------------------------------
- */
+/* --- Reading ---------------------------------------------------------------------------------- */
 
 bool set_has(const struct region *region, const struct object *set, struct string word)
 {
@@ -127,8 +126,7 @@ struct string set_member(const struct region *region, const struct object *set, 
     return (struct string){digits, (uint32_t)text.used};
 }
 
-/* --- edits -------------------------------------------------------------------------------------
- */
+/* --- Edits ------------------------------------------------------------------------------------ */
 
 void set_add(struct region *region, struct object *set, struct string word)
 {
@@ -179,8 +177,7 @@ void set_release(struct region *region, struct object *set)
     sequence_clear(region, &set->order);
 }
 
-/* --- sizes -------------------------------------------------------------------------------------
- */
+/* --- Sizes ------------------------------------------------------------------------------------ */
 
 static uint64_t intset_bytes(const struct object *set)
 {

@@ -1,20 +1,20 @@
-/* Streams as a kind of value: their edits, their sizes, and the commands that make one anew. */
+/* Implements the stream value type: edits, sizes, and the commands that recreate a stream. */
 #include "sim/net/resp.h"
 #include "sim/redis/key_sizes.h"
 #include "sim/redis/object/xstream.h"
 
 #define ROBJ_BYTES   16u
 #define STREAM_BYTES 80u
-/* In a rewritten log, without the key, IDs and numbers. */
+/* Size in a rewritten AOF, excluding the key, IDs and numbers. */
 #define SETID_RESP_BYTES 54u
-#define EMPTY_RESP_BYTES 56u /* an entry that is trimmed at once makes the key */
-/* What MEMORY USAGE reckons with. */
+#define EMPTY_RESP_BYTES 56u /* An empty stream is created by adding an entry and trimming it. */
+/* Sizes that MEMORY USAGE assumes. */
 #define BRANCH_ASKED   244u
 #define GROUP_ASKED    40u
 #define CONSUMER_ASKED 24u
 #define PENDING_ASKED  24u
 
-/* --- sums: packed counts a snapshot, loose memory, bulks a rewritten log ---------------------- */
+/* --- Size accounting: `packed` is RDB bytes, `loose` is memory, `bulks` is AOF bytes ---------- */
 
 void xsizes_count(struct object *object, struct xsizes sizes, bool in)
 {
@@ -89,7 +89,7 @@ static uint64_t xstream_usage(const struct region *region, const struct object *
     return ROBJ_BYTES + STREAM_BYTES + tree_usage(&stream->nodes) + bytes;
 }
 
-/* --- edits ------------------------------------------------------------------------------------ */
+/* --- Edits ------------------------------------------------------------------------------------ */
 
 static void entries_edit(struct region *region, struct object *object, const struct edit *edit)
 {
@@ -147,7 +147,7 @@ static void xstream_release(struct region *region, struct object *object)
     arena_give(region, object->head, sizeof *stream);
 }
 
-/* --- commands --------------------------------------------------------------------------------- */
+/* --- Commands --------------------------------------------------------------------------------- */
 
 static void command_set(struct xcommand *command, enum edit_op op, const struct string *words,
                         uint32_t count)
@@ -244,7 +244,7 @@ static const char *xstream_encoding(const struct object *object)
     return "stream";
 }
 
-/* It has no pieces: xstream_commands gives what it holds. */
+/* Streams have no `piece` function, because xstream_commands produces their contents. */
 const struct object_kind xstream_kind = {.name = "stream",
                                          .edit = xstream_edit,
                                          .sizes = xstream_sizes,

@@ -1,9 +1,10 @@
 /*
- * Strings that grew: APPEND, SETRANGE, bitmaps, HyperLogLogs.  All others stand in the journal as
- * they were set.
+ * Implements strings that are modified in place: APPEND, SETRANGE, bitmaps and HyperLogLogs. All
+ * other strings stay in the journal as they were set.
  *
- * What sds.c of Redis 7.0 keeps free behind a string that grows counts as its memory: `packed` is
- * how much fits there.  `bulks` are the bytes in a snapshot, where digits are a number.
+ * The spare capacity that sds.c of Redis 7.0 reserves for a growing string counts as its memory,
+ * and `packed` holds that capacity. `bulks` is the size in an RDB snapshot, which encodes a numeric
+ * string as an integer.
  */
 #include "sim/redis/key_sizes.h"
 #include "sim/redis/object/bitfield.h"
@@ -13,14 +14,15 @@
 #define ROBJ_BYTES       16u
 #define SDS_MAX_PREALLOC 1048576u
 #define EMBSTR_MOST      44u
-#define SDS_SHORT        32u /* shorter ones know no free bytes, until they grow */
+#define SDS_SHORT        32u /* Shorter strings have no spare capacity until they grow. */
 
 static uint64_t header_bytes(uint64_t length)
 {
     return length < 256 ? 3 : length < 65536 ? 5 : 9;
 }
 
-/* How many bytes fit into the memory that is taken for so many; the header cannot count more. */
+/* Returns the capacity of an allocation for `wanted` bytes, limited to what the header can
+ * represent. */
 static uint64_t room_for(uint64_t wanted)
 {
     uint64_t header = header_bytes(wanted), room = jemalloc_bytes(header + wanted + 1) - header - 1;
@@ -28,8 +30,8 @@ static uint64_t room_for(uint64_t wanted)
     return room < most ? room : most;
 }
 
-/* sdsMakeRoomFor: twice what it needs, or a megabyte more; `packed` is what fits without it, and
- * `large` says that it grew. */
+/* Grows the capacity as sdsMakeRoomFor does: to twice the needed size, or by at most one
+ * megabyte more. `packed` is the capacity, and `large` records that the string has grown. */
 static void room_note(struct object *object, uint64_t wanted)
 {
     if (wanted <= object->packed)
@@ -39,7 +41,7 @@ static void room_note(struct object *object, uint64_t wanted)
     object->large = 1;
 }
 
-/* sdsnewlen: of a string that is made with so many bytes. */
+/* Sets the capacity of a new string of this length (sdsnewlen). */
 static void room_begin(struct object *object, uint64_t bytes)
 {
     object->packed = bytes > 0 && bytes < SDS_SHORT ? bytes : room_for(bytes);
@@ -53,7 +55,7 @@ static uint64_t memory_of(const struct object *object)
                              : jemalloc_bytes(header_bytes(object->packed) + object->packed + 1));
 }
 
-/* So many bytes from `offset` on are written; what lies before it is filled with zeros. */
+/* Writes `word` at `offset`. Any gap before the offset is filled with zeros. */
 static void text_write(struct region *region, struct object *object, uint32_t offset,
                        struct string word)
 {
@@ -78,7 +80,7 @@ static void text_write(struct region *region, struct object *object, uint32_t of
     room_note(object, object->text_bytes);
 }
 
-/* It was set at once: what is free behind a longer one was given back, if it was more than a tenth
+/* Sets the whole value. For a long string, spare capacity of more than a tenth is released
  * (trimStringObjectIfNeeded). */
 void object_set_text(struct region *region, struct object *string, struct string text)
 {
@@ -88,9 +90,9 @@ void object_set_text(struct region *region, struct object *string, struct string
     text_write(region, string, 0, text);
 }
 
-/* --- bits ------------------------------------------------------------------------------------- */
+/* --- Bits ------------------------------------------------------------------------------------- */
 
-/* Zeros up to so many bytes.  False: the region is full. */
+/* Pads the string with zeros to `bytes`. Returns false if the region is full. */
 static bool text_reach(struct region *region, struct object *object, uint32_t bytes)
 {
     if (object->packed == 0)
@@ -110,7 +112,7 @@ static void field_write(struct region *region, struct object *object, const stru
     text_write(region, object, first, (struct string){(const char *)window, bytes});
 }
 
-/* The next operation of an edit that writes; SETBIT is one on a single bit. */
+/* Parses the edit's next write operation. SETBIT is treated as a SET of a one-bit field. */
 static bool field_next(const struct edit *edit, const char **at, struct bitfield *field)
 {
     do {
@@ -133,7 +135,7 @@ static bool field_next(const struct edit *edit, const char **at, struct bitfield
     return true;
 }
 
-/* The value grows once, for the farthest field. */
+/* The value grows only once, to hold the field that ends last. */
 static void bits_edit(struct region *region, struct object *object, const struct edit *edit)
 {
     struct bitfield field = {0};
@@ -149,7 +151,7 @@ static void bits_edit(struct region *region, struct object *object, const struct
 
 /* --- HyperLogLogs ----------------------------------------------------------------------------- */
 
-/* A sparse one can become shorter; a dense one gets memory of just its size. */
+/* A sparse HyperLogLog can shrink. A dense one is allocated at exactly its size. */
 static void hll_edit(struct region *region, struct object *object, const struct edit *edit)
 {
     struct string value = {object->text == 0 ? "" : arena_at(region, object->text),
@@ -163,7 +165,7 @@ static void hll_edit(struct region *region, struct object *object, const struct 
         room_begin(object, hll.bytes);
     for (const char *at = edit->words; string_next(&at, edit->end, &element);) {
         if (!hll_is_dense(hll_value(&hll)))
-            room_note(object, hll.bytes + 3); /* what one element can add */
+            room_note(object, hll.bytes + 3); /* One element adds at most 3 bytes. */
         hll_add(&hll, element);
     }
     if (edit->op == EDIT_PFADD)
@@ -180,7 +182,7 @@ static void hll_edit(struct region *region, struct object *object, const struct 
     arena_give(region, room, hll_room(value));
 }
 
-/* --- the kind --------------------------------------------------------------------------------- */
+/* --- The object_kind interface ---------------------------------------------------------------- */
 
 static void piece_edit(struct region *region, struct object *object, const struct edit *edit)
 {

@@ -1,11 +1,11 @@
 /*
- * Sorted sets: a listpack of at most 128 members, none of them longer than 64 bytes; beyond that a
- * skip list and a hash table beside it.
+ * Implements Redis sorted sets. A set of at most 128 members, none longer than 64 bytes, is a
+ * listpack. A larger one is a skip list plus a hash table.
  *
- * The order stands in pieces here, not in a skip list, but each member counts with a node of the
- * height that a draw gives it: one in four is a level higher.  The draw is the member's hash, so
- * that a replica and a start from files have the same.  Memory and files were measured at
- * redis-server 7.0.15 for sorted sets of 1 to 100,000 members.
+ * The simulator keeps the order in a sequence instead of a skip list, but it counts each member as
+ * a node of random height, with a 1 in 4 chance of each further level. The height is derived from
+ * the member's hash, so a replica and a restart from files get the same size. Memory and file sizes
+ * were measured on redis-server 7.0.15 for sorted sets of 1 to 100,000 members.
  */
 #include "sim/redis/key_sizes.h"
 #include "sim/redis/object/zset.h"
@@ -14,17 +14,16 @@
 #define ROBJ_BYTES       16u
 #define ZSET_BYTES       16u
 #define SKIPLIST_BYTES   32u
-#define HEAD_BYTES       640u /* a node of 32 levels */
+#define HEAD_BYTES       640u /* A node with 32 levels. */
 #define NODE_BYTES       24u
 #define LEVEL_BYTES      16u
 #define LEVELS_MOST      32u
-#define DICT_BYTES       64u /* 56, in jemalloc's class */
+#define DICT_BYTES       64u /* 56 bytes, rounded up to a jemalloc size class. */
 #define DICT_ASKED       56u
-#define DICT_ENTRY_BYTES 32u /* 24, in jemalloc's class */
+#define DICT_ENTRY_BYTES 32u /* 24 bytes, rounded up to a jemalloc size class. */
 #define ENTRY_ASKED      24u
 
-/* --- finding -----------------------------------------------------------------------------------
- */
+/* --- Lookup ----------------------------------------------------------------------------------- */
 
 bool member_before(const struct region *region, const struct member *member, const struct cut *cut)
 {
@@ -34,7 +33,8 @@ bool member_before(const struct region *region, const struct member *member, con
     return order < 0 || (order == 0 && cut->behind);
 }
 
-/* Behind the last member before the cut: halves the pieces, then the piece. */
+/* Returns the position after the last member that precedes the cut. It does a binary search over
+ * the pieces and then within one piece. */
 static struct sequence_place place_of(const struct region *region, const struct object *zset,
                                       const struct cut *cut)
 {
@@ -88,8 +88,7 @@ bool zset_step(const struct region *region, const struct object *zset, struct se
     return true;
 }
 
-/* --- sums --------------------------------------------------------------------------------------
- */
+/* --- Size accounting -------------------------------------------------------------------------- */
 
 static uint64_t node_bytes(uint32_t hash)
 {
@@ -99,7 +98,8 @@ static uint64_t node_bytes(uint32_t hash)
                           (uint64_t)LEVEL_BYTES * (levels < LEVELS_MOST ? levels : LEVELS_MOST));
 }
 
-/* packed: the listpack's elements, or bytes in a snapshot; loose: memory. */
+/* Adds a member's sizes to the totals, or subtracts them. `packed` is the size of the listpack's
+ * elements, or RDB bytes for a skip list. `loose` is memory. */
 static void member_count(const struct region *region, struct object *zset,
                          const struct dict_row *row, bool in)
 {
@@ -119,8 +119,7 @@ static void member_count(const struct region *region, struct object *zset,
     zset->bulks += in ? bulks : 0 - bulks;
 }
 
-/* --- coming and going --------------------------------------------------------------------------
- */
+/* --- Inserting and removing members ----------------------------------------------------------- */
 
 static struct cut cut_at(const struct region *region, const struct dict_row *row)
 {
@@ -151,7 +150,7 @@ static void member_add(struct region *region, struct object *zset, uint64_t scor
                        struct string word)
 {
     bool made;
-    dict_step(region, &zset->dict); /* Redis looks for it before it puts it in */
+    dict_step(region, &zset->dict); /* Redis looks the member up before it inserts it. */
     struct dict_row *row = dict_put(region, &zset->dict, word, &made);
     if (row == NULL || (!made && score_rank(row->value) == score_rank(score)))
         return;
@@ -164,7 +163,7 @@ static void member_add(struct region *region, struct object *zset, uint64_t scor
     order_add(region, zset, row);
 }
 
-/* zsetConvert: it never goes back. */
+/* Converts a listpack to a skip list (zsetConvert). It is never converted back. */
 static void zset_spread(struct region *region, struct object *zset)
 {
     struct object small = *zset;
@@ -185,7 +184,7 @@ void zset_put(struct region *region, struct object *zset, uint64_t score, struct
     if (zset->large == 0 && !fits)
         zset_spread(region, zset);
     if (zset->large == 0 && score == SCORE_MINUS_0)
-        score = 0; /* a listpack holds it as an integer */
+        score = 0; /* A listpack stores -0 as the integer 0. */
     member_add(region, zset, score, word);
 }
 
@@ -216,8 +215,7 @@ static void zset_edit(struct region *region, struct object *zset, const struct e
             zset_put(region, zset, score, word);
 }
 
-/* --- sizes -------------------------------------------------------------------------------------
- */
+/* --- Sizes ------------------------------------------------------------------------------------ */
 
 static uint64_t table_bytes(const struct object *zset)
 {

@@ -1,32 +1,33 @@
-/* Scores of sorted sets.  See score.h. */
+/* Converts sorted set scores between text and doubles exactly. See score.h. */
 #include "sim/redis/object/score.h"
 
 #include <string.h>
 
 #include "sim/redis/maths/elementary.h"
 
-#define LIMB        1000000000u /* a limb holds nine digits */
+#define LIMB        1000000000u /* A limb holds nine decimal digits. */
 #define LIMB_DIGITS 9
-#define WHOLE       36u  /* limbs before the point: the largest double has 309 digits */
-#define PART        132u /* and behind it: the smallest has 1,074, and a shift needs 62 more */
-#define LIMBS       (WHOLE + PART)
-#define SHIFT       29u /* bits at a time: a limb and what it carries stay in 64 */
+#define WHOLE       36u /* Limbs before the decimal point. The largest double has 309 digits. */
+/* Limbs after the decimal point. The smallest double has 1,074 digits, and a shift needs 62
+ * more. */
+#define PART  132u
+#define LIMBS (WHOLE + PART)
+#define SHIFT 29u /* Bits per shift, so that a limb and its carry fit in 64 bits. */
 
 #define FRACTION_BITS  52u
-#define LOWEST_BIT     (-1074) /* the power of two of the last bit of the smallest numbers */
+#define LOWEST_BIT     (-1074) /* Exponent of the lowest bit of the smallest doubles. */
 #define EXACT_MOST     (1ull << 53)
 #define PACKED_MOST    (1ull << 62) /* double2ll */
 #define DIGITS_AT_HAND 19
 #define DIGITS_WRITTEN 17
-#define EXPONENT_MOST  1000000000 /* what is larger changes nothing */
+#define EXPONENT_MOST  1000000000 /* A larger exponent gives the same result. */
 
-/* --- a decimal number with all its digits -------------------------------------------------------
- */
+/* --- Exact decimal numbers -------------------------------------------------------------------- */
 
 struct decimal {
-    uint32_t limbs[LIMBS]; /* the point stands before the limb WHOLE */
-    uint32_t first, end;   /* all others are 0 */
-    bool more;             /* something smaller than the last limb is there, too */
+    uint32_t limbs[LIMBS]; /* The decimal point comes before limbs[INTEGER_LIMBS]. */
+    uint32_t first, end;   /* Limbs outside this range are 0. */
+    bool more;             /* Nonzero digits were dropped after the last limb. */
 };
 
 static void trim(struct decimal *decimal)
@@ -37,7 +38,7 @@ static void trim(struct decimal *decimal)
         decimal->end--;
 }
 
-/* Times 2^bits; there is a limb free in front. */
+/* Multiplies by 2^bits. There must be a free limb in front. */
 static void multiply(struct decimal *decimal, unsigned bits)
 {
     uint64_t carry = 0;
@@ -68,7 +69,7 @@ static void divide(struct decimal *decimal, unsigned bits)
     trim(decimal);
 }
 
-/* What stands before the point, when that is less than 2^63. */
+/* Gets the integer part. Returns false if it is too large to fit safely in 63 bits. */
 static bool whole_of(const struct decimal *decimal, uint64_t *whole)
 {
     const uint32_t *units = decimal->limbs + WHOLE - 1;
@@ -78,11 +79,11 @@ static bool whole_of(const struct decimal *decimal, uint64_t *whole)
     return true;
 }
 
-/* --- to the nearest double ----------------------------------------------------------------------
- */
+/* --- Rounding to the nearest double ----------------------------------------------------------- */
 
-/* mantissa * 2^exponent, and a little `more`; the mantissa's highest bit is 2^62.  Halves go to the
- * even one.  False: it is too large, or so small that 0 is nearest. */
+/* Rounds mantissa * 2^exponent to a double, with ties to even. The mantissa's highest bit is
+ * 2^62, and `more` means that nonzero lower bits were dropped. Returns false if the result
+ * overflows or rounds to 0. */
 static bool round_binary(uint64_t mantissa, int exponent, bool more, uint64_t *bits)
 {
     int drop = 62 - (int)FRACTION_BITS;
@@ -119,15 +120,14 @@ static bool round_decimal(struct decimal *decimal, uint64_t *bits)
     return round_binary(whole, exponent, decimal->end > WHOLE || decimal->more, bits);
 }
 
-/* --- reading ------------------------------------------------------------------------------------
- */
+/* --- Parsing ---------------------------------------------------------------------------------- */
 
-/* Digits of a text, with a point among them perhaps. */
+/* A run of digits in the input, which may contain a radix point. */
 struct digits {
-    const char *from, *end; /* from the first one that is not 0 */
-    uint64_t at_hand;       /* the first ones as a number */
-    uint32_t count;         /* of them, from the first one that is not 0 */
-    int64_t first_power;    /* of the base, that the first one stands for */
+    const char *from, *end; /* Starts at the first nonzero digit. */
+    uint64_t at_hand;       /* Value of the leading digits. */
+    uint32_t count;         /* Number of digits, starting at the first nonzero one. */
+    int64_t first_power;    /* Power of the base that the first nonzero digit represents. */
 };
 
 static unsigned digit_of(char letter)
@@ -138,7 +138,7 @@ static unsigned digit_of(char letter)
     return letter >= 'a' && letter <= 'f' ? (unsigned)(letter - 'a') + 10 : 255;
 }
 
-/* Goes behind them; false: there is none. */
+/* Reads a run of digits and advances *at past it. Returns false if there are no digits. */
 static bool digits_read(const char **at, const char *end, unsigned base, uint32_t room,
                         struct digits *digits)
 {
@@ -167,7 +167,7 @@ static bool digits_read(const char **at, const char *end, unsigned base, uint32_
     return any;
 }
 
-/* e-5, p+3: without digits it does not belong to the number. */
+/* Reads an exponent such as e-5 or p+3. Without digits, the letter is not part of the number. */
 static int64_t exponent_read(const char **at, const char *end, char letter)
 {
     const char *c = *at;
@@ -185,7 +185,8 @@ static int64_t exponent_read(const char **at, const char *end, char letter)
     return negative ? -exponent : exponent;
 }
 
-/* Few digits times or by a power of ten that a double holds: one step, which rounds once. */
+/* Fast path: if both the digits and the power of ten are exact doubles, one multiplication or
+ * division rounds correctly. */
 static bool read_small(const struct digits *digits, uint64_t *bits)
 {
     static const double powers[] = {1e0,  1e1,  1e2,  1e3,  1e4,  1e5,  1e6,  1e7,
@@ -247,8 +248,8 @@ static bool has_name(const char *at, const char *end, const char *name)
     return (uint64_t)(end - at) >= bytes && string_is((struct string){at, bytes}, name);
 }
 
-/* strtod: returns the end of the number, `at` when there is none.  *fits: ERANGE does not come, or
- * the number is a small one that is not 0. */
+/* Parses like strtod. Returns the end of the number, or `at` if there is no number. *fits is
+ * false if the number overflows or underflows to 0. */
 static const char *read_any(const char *at, const char *end, uint64_t *bits, bool *fits)
 {
     const char *c = at;
@@ -297,8 +298,7 @@ bool score_read_bound(struct string word, uint32_t from, uint64_t *score)
     return behind == end && (behind != at || at == word.at + from);
 }
 
-/* --- writing ------------------------------------------------------------------------------------
- */
+/* --- Formatting ------------------------------------------------------------------------------- */
 
 static uint32_t write_whole(char *to, uint64_t number)
 {
@@ -312,7 +312,7 @@ static uint32_t write_whole(char *to, uint64_t number)
     return bytes;
 }
 
-/* All digits of a double that is not 0. */
+/* Expands a nonzero double into all of its decimal digits. */
 static void decimal_of(struct decimal *decimal, uint64_t bits)
 {
     uint64_t fraction = bits & ((1ull << FRACTION_BITS) - 1), high = bits >> FRACTION_BITS;
@@ -330,7 +330,7 @@ static void decimal_of(struct decimal *decimal, uint64_t bits)
         divide(decimal, (unsigned)(step = -exponent < (int)SHIFT ? -exponent : (int)SHIFT));
 }
 
-/* Its first seventeen digits, rounded, as a number; *power of ten of the first one. */
+/* Returns the first 17 digits, rounded, as an integer. *power is the first digit's power of ten. */
 static uint64_t digits_round(const struct decimal *decimal, int *power)
 {
     uint64_t kept = 0, rest = 0, unit = 1;
@@ -352,7 +352,7 @@ static uint64_t digits_round(const struct decimal *decimal, int *power)
         rest = value % unit;
         left -= taken;
     }
-    if (unit == 1) { /* the limb was taken whole: the next one says where to round */
+    if (unit == 1) { /* The whole limb was used, so the next limb decides the rounding. */
         unit = LIMB;
         rest = limb < LIMBS ? decimal->limbs[limb++] : 0;
     }
@@ -360,12 +360,13 @@ static uint64_t digits_round(const struct decimal *decimal, int *power)
     return kept + (rest * 2 > unit || (rest * 2 == unit && (more || (kept & 1) != 0)));
 }
 
-/* The letters of %g: an exponent for what is very large or small, no zeros at the end. */
+/* Lays out the digits as %g does: with an exponent for very large or small numbers, and without
+ * trailing zeros. */
 static uint32_t digits_lay(char *to, const char *digits, uint32_t count, int power)
 {
     uint32_t used = 0;
     bool small = power < -4, large = power >= DIGITS_WRITTEN;
-    int point = small || large ? 0 : power; /* it stands behind this digit */
+    int point = small || large ? 0 : power; /* The decimal point follows this digit. */
     if (point < 0) {
         to[used++] = '0';
         to[used++] = '.';
@@ -405,7 +406,7 @@ uint32_t score_write(char to[SCORE_BYTES], uint64_t score)
         int power;
         decimal_of(&decimal, size);
         uint32_t count = write_whole(digits, digits_round(&decimal, &power));
-        power += count > DIGITS_WRITTEN; /* 99.9 became 100 */
+        power += count > DIGITS_WRITTEN; /* Rounding added a digit, as when 99.9 becomes 100. */
         while (count > 1 && digits[count - 1] == '0')
             count--;
         used += digits_lay(to + used, digits, count, power);
@@ -426,8 +427,7 @@ uint32_t score_write_packed(char to[SCORE_BYTES], uint64_t score)
     return used;
 }
 
-/* --- reckoning ----------------------------------------------------------------------------------
- */
+/* --- Arithmetic ------------------------------------------------------------------------------- */
 
 bool score_is_number(uint64_t score)
 {

@@ -1,4 +1,4 @@
-/* A long row of equal items.  See sequence.h. */
+/* Implements a sequence of fixed-size items that is stored in pieces. See sequence.h. */
 #include "sim/redis/object/sequence.h"
 
 #define FIRST_ITEMS 4u
@@ -9,7 +9,7 @@ static char *items_of(const struct region *region, const struct sequence *sequen
     return (char *)arena_at(region, piece->items) + (uint64_t)item * sequence->item_bytes;
 }
 
-/* --- finding ---------------------------------------------------------------------------------- */
+/* --- Lookup ----------------------------------------------------------------------------------- */
 
 struct sequence_place sequence_find(const struct region *region, const struct sequence *sequence,
                                     uint32_t index)
@@ -58,9 +58,9 @@ bool sequence_previous(const struct region *region, const struct sequence *seque
     return true;
 }
 
-/* --- pieces ----------------------------------------------------------------------------------- */
+/* --- Pieces ----------------------------------------------------------------------------------- */
 
-/* An empty one before the piece `before`; NULL: the region is full. */
+/* Inserts an empty piece before the piece `before`. Returns NULL if the region is full. */
 static struct sequence_piece *piece_new(struct region *region, struct sequence *sequence,
                                         uint32_t before, uint32_t limit)
 {
@@ -82,7 +82,7 @@ static void piece_remove(struct region *region, struct sequence *sequence, uint3
     *sequence_piece(region, sequence, last) = (struct sequence_piece){0};
 }
 
-/* Twice as much room, on the side where the next item comes. */
+/* Doubles the capacity, and leaves the free space on the side where the next item will go. */
 static bool piece_grow(struct region *region, struct sequence *sequence,
                        struct sequence_piece *piece, bool in_front)
 {
@@ -135,9 +135,9 @@ bool sequence_join(struct region *region, struct sequence *sequence, uint32_t pi
     return true;
 }
 
-/* --- items ------------------------------------------------------------------------------------ */
+/* --- Items ------------------------------------------------------------------------------------ */
 
-/* Makes a gap before an item of a piece; the shorter side moves where there is room. */
+/* Opens a zeroed slot before `item`. The shorter side moves if there is room on that side. */
 static char *gap(struct region *region, struct sequence *sequence, struct sequence_piece *piece,
                  uint32_t item)
 {
@@ -177,7 +177,7 @@ void *sequence_insert(struct region *region, struct sequence *sequence,
         return sequence_insert_piece(region, sequence, 0);
     struct sequence_piece *piece = sequence_piece(region, sequence, place->piece);
     if (piece->count >= most) {
-        /* At an end it goes on in a new piece: what comes in order leaves full ones behind. */
+        /* At either end, start a new piece, so that inserting in order leaves the pieces full. */
         bool last = place->piece + 1 == sequence->pieces.count && place->item == piece->count;
         if (last || (place->piece == 0 && place->item == 0)) {
             *place = (struct sequence_place){last ? place->piece + 1 : 0, 0};

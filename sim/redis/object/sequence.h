@@ -1,9 +1,10 @@
 /*
- * A long row of equal items that grows and shrinks anywhere: the elements of a list, and those of a
- * sorted set in their order.
+ * A sequence of fixed-size items that supports insertion and removal at any position. It holds the
+ * elements of a list, or the members of a sorted set in order.
  *
- * It stands in pieces, and only one of them moves when an item comes or goes.  A list of Redis is
- * cut into listpacks just so; its owner then says where a piece ends, and keeps its weight.
+ * The items are stored in pieces, so an insertion or removal moves the items of only one piece.
+ * Redis divides a list into listpacks in the same way. For a list, the owner decides where each
+ * piece ends and maintains its weight.
  */
 #ifndef SIM_REDIS_OBJECT_SEQUENCE_H
 #define SIM_REDIS_OBJECT_SEQUENCE_H
@@ -12,18 +13,18 @@
 
 struct sequence_piece {
     ref items;
-    uint32_t first, count, limit; /* free places are before and behind */
-    uint32_t weight;              /* its owner's */
+    uint32_t first, count, limit; /* There can be free slots before and after the items. */
+    uint32_t weight;              /* Maintained by the owner. */
 };
 
 struct sequence {
-    struct vector pieces; /* struct sequence_piece, none of them empty */
-    uint32_t item_bytes;  /* set before the first item comes */
+    struct vector pieces; /* struct sequence_piece; no piece is empty. */
+    uint32_t item_bytes;  /* Must be set before the first insertion. */
     uint32_t count;
 };
 
 struct sequence_place {
-    uint32_t piece, item; /* item: within the piece */
+    uint32_t piece, item; /* `item` is the index within the piece. */
 };
 
 static inline struct sequence_piece *sequence_piece(const struct region *region,
@@ -39,29 +40,31 @@ static inline void *sequence_item(const struct region *region, const struct sequ
            (uint64_t)(piece->first + place.item) * sequence->item_bytes;
 }
 
-/* Where the item `index` stands; of `count` the place behind the last one. */
+/* Returns the position of item `index`. If `index` equals the count, returns the position after
+ * the last item. */
 struct sequence_place sequence_find(const struct region *region, const struct sequence *sequence,
                                     uint32_t index);
-/* The number of items before a place. */
+/* Returns the number of items before a position. */
 uint32_t sequence_index(const struct region *region, const struct sequence *sequence,
                         struct sequence_place place);
-/* To the next item; false: that was the last. */
+/* Advances to the next item. Returns false if there is none. */
 bool sequence_next(const struct region *region, const struct sequence *sequence,
                    struct sequence_place *place);
-/* To the one before; false: that was the first. */
+/* Moves to the previous item. Returns false if there is none. */
 bool sequence_previous(const struct region *region, const struct sequence *sequence,
                        struct sequence_place *place);
 
-/* A zeroed item before the one at *place, which becomes its place.  A piece of `most` items is cut
- * before.  NULL: the region is full. */
+/* Inserts a zeroed item before the one at *place and sets *place to its position. If the piece
+ * already has `max_items` items, it is split first, or a new piece is started at either end of
+ * the sequence. Returns NULL if the region is full. */
 void *sequence_insert(struct region *region, struct sequence *sequence,
                       struct sequence_place *place, uint32_t most);
-/* The same as the only item of a new piece that stands before the piece `before`. */
+/* Inserts a zeroed item as the only item of a new piece, which precedes the piece `before`. */
 void *sequence_insert_piece(struct region *region, struct sequence *sequence, uint32_t before);
 void sequence_remove(struct region *region, struct sequence *sequence, struct sequence_place place);
-/* What stands from a place on becomes the next piece; both weights are its owner's to set. */
+/* Moves the items from `place` onward into a new next piece. The owner must set both weights. */
 bool sequence_cut(struct region *region, struct sequence *sequence, struct sequence_place place);
-/* The items of the next piece come to the end of this one; its weight is its owner's to set. */
+/* Appends the items of the next piece to this piece. The owner must update its weight. */
 bool sequence_join(struct region *region, struct sequence *sequence, uint32_t piece);
 void sequence_clear(struct region *region, struct sequence *sequence);
 

@@ -1,4 +1,4 @@
-/* Items in the order of their IDs or their names.  See sorted.h. */
+/* Implements the indexes sorted by ID or by name that streams use. See sorted.h. */
 #include "sim/redis/object/sorted.h"
 
 #define PIECE_ITEMS 256u
@@ -6,7 +6,7 @@
 
 typedef bool is_before(const struct region *region, const void *item, const void *key);
 
-/* The place of the first item that is not before the key, or the place behind the last item. */
+/* Returns the position of the first item that is not before the key, or the end position. */
 static struct sequence_place seek(const struct region *region, const struct sequence *items,
                                   is_before *before, const void *key)
 {
@@ -40,7 +40,7 @@ static void *item_or_none(const struct region *region, const struct sequence *it
     return there ? sequence_item(region, items, place) : NULL;
 }
 
-/* --- by ID ------------------------------------------------------------------------------------ */
+/* --- Index by ID ------------------------------------------------------------------------------ */
 
 static bool id_is_before(const struct region *region, const void *item, const void *key)
 {
@@ -83,7 +83,7 @@ void *by_id_find(const struct region *region, const struct by_id *index, struct 
     return item != NULL && xid_equals(*item, id) ? item : NULL;
 }
 
-/* How many of their first bytes two IDs share; -1 without another one. */
+/* Returns the length in bytes of the common prefix of two IDs, or -1 if `other` is NULL. */
 static int shared(struct xid id, const struct xid *other)
 {
     if (other == NULL)
@@ -93,7 +93,7 @@ static int shared(struct xid id, const struct xid *other)
     return id.seq == other->seq ? ID_BYTES : 8 + __builtin_clzll(id.seq ^ other->seq) / 8;
 }
 
-/* The most that an ID shares with the two items around a range. */
+/* Returns the longest prefix that an ID shares with the two items adjacent to a range. */
 static int shared_around(const struct region *region, const struct by_id *index, struct xid id,
                          struct xid low, struct xid high)
 {
@@ -102,8 +102,9 @@ static int shared_around(const struct region *region, const struct by_id *index,
     return before > behind ? before : behind;
 }
 
-/* The nodes that a radix tree needs for one more ID: its leaf, the bytes that lead there, and a
- * fork where there is none yet, which cuts a run of bytes in up to two. */
+/* Returns how many radix tree nodes one more ID adds: its leaf, the compressed path to the leaf,
+ * and a branch node if there is none yet. A new branch splits a compressed path into up to two
+ * parts. */
 static uint32_t branches_for(const struct region *region, const struct by_id *index, struct xid id)
 {
     int depth = shared_around(region, index, id, id, id);
@@ -139,7 +140,7 @@ void by_id_remove(struct region *region, struct by_id *index, struct xid id)
     index->branches -= branches_for(region, index, id);
 }
 
-/* --- by name ---------------------------------------------------------------------------------- */
+/* --- Index by name ---------------------------------------------------------------------------- */
 
 static bool name_is_before(const struct region *region, const void *item, const void *key)
 {

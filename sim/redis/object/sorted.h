@@ -1,8 +1,8 @@
 /*
- * Items in the order of their IDs or their names: what Redis keeps in radix trees for a stream.
+ * Indexes sorted by ID or by name, which stand in for the radix trees of a Redis stream.
  *
- * An item of `struct by_id` begins with its ID.  An item of a sequence by name is the ref of a
- * struct that begins with a `struct named`.
+ * An item of a `struct by_id` begins with its ID. An item of an index by name is a ref to a struct
+ * that begins with a `struct named`.
  */
 #ifndef SIM_REDIS_OBJECT_SORTED_H
 #define SIM_REDIS_OBJECT_SORTED_H
@@ -10,7 +10,7 @@
 #include "sim/net/redis_string.h"
 #include "sim/redis/object/sequence.h"
 
-/* The ID of an entry of a stream. */
+/* The ID of a stream entry. */
 struct xid {
     uint64_t ms, seq;
 };
@@ -25,7 +25,7 @@ static inline bool xid_equals(struct xid a, struct xid b)
 {
     return a.ms == b.ms && a.seq == b.seq;
 }
-/* The last one is followed by the first. */
+/* Returns the next ID. XID_LAST wraps around to XID_FIRST. */
 static inline struct xid xid_after(struct xid id)
 {
     return (struct xid){id.ms + (id.seq == UINT64_MAX), id.seq + 1};
@@ -33,20 +33,23 @@ static inline struct xid xid_after(struct xid id)
 
 struct by_id {
     struct sequence items;
-    uint32_t branches; /* nodes that a radix tree of these IDs has beside its root */
+    uint32_t branches; /* Nodes that a radix tree of these IDs would have, excluding the root. */
 };
 
-/* The first item from this ID on, and the last one up to it; NULL: there is none. */
+/* These return the first item >= id, the last item <= id, the first item > id and the item with
+ * this ID, respectively. They return NULL if there is no such item. */
 void *by_id_from(const struct region *region, const struct by_id *index, struct xid id);
 void *by_id_upto(const struct region *region, const struct by_id *index, struct xid id);
 void *by_id_behind(const struct region *region, const struct by_id *index, struct xid id);
 void *by_id_find(const struct region *region, const struct by_id *index, struct xid id);
-/* Of an ID that is not there.  Other items may move.  NULL: the region is full. */
+/* Adds an item whose ID is not in the index yet. Other items may move. Returns NULL if the
+ * region is full. */
 void *by_id_add(struct region *region, struct by_id *index, struct xid id, uint32_t item_bytes);
-void by_id_remove(struct region *region, struct by_id *index, struct xid id); /* it is there */
+/* The ID must exist. */
+void by_id_remove(struct region *region, struct by_id *index, struct xid id);
 
 struct named {
-    ref at; /* closed by a NUL */
+    ref at; /* NUL-terminated. */
     uint32_t bytes;
 };
 static inline struct string named_word(const struct region *region, const struct named *named)
@@ -54,10 +57,11 @@ static inline struct string named_word(const struct region *region, const struct
     return (struct string){arena_at(region, named->at), named->bytes};
 }
 void *by_name_find(const struct region *region, const struct sequence *index, struct string name);
-/* The one behind `named`, of NULL the first; NULL: there is no more. */
+/* Returns the item after `named`, or the first item if `named` is NULL. Returns NULL at the end. */
 void *by_name_next(const struct region *region, const struct sequence *index,
                    const struct named *named);
-/* A zeroed struct with a name that is not there; it never moves.  NULL: the region is full. */
+/* Adds a zeroed struct whose name is not in the index yet. The struct never moves. Returns NULL
+ * if the region is full. */
 void *by_name_add(struct region *region, struct sequence *index, struct string name,
                   uint32_t bytes);
 /* The name must be in the index. */

@@ -1,9 +1,9 @@
 /*
- * Streams of Redis (t_stream.c of Redis 7.0).  The X of their commands tells them from the streams
- * of random numbers.
+ * Redis streams (t_stream.c of Redis 7.0). The prefix x, taken from their commands, distinguishes
+ * them from random number streams.
  *
- * Entries stand in nodes, each a listpack in Redis.  A deleted entry keeps its place and its bytes
- * until all of its node is deleted.
+ * Entries are stored in nodes, each of which is a listpack in Redis. A deleted entry keeps its slot
+ * and its bytes until all entries of its node are deleted.
  */
 #ifndef SIM_REDIS_OBJECT_XSTREAM_H
 #define SIM_REDIS_OBJECT_XSTREAM_H
@@ -11,22 +11,22 @@
 #include "sim/redis/object/object.h"
 #include "sim/redis/object/sorted.h"
 
-#define XID_BYTES     44u  /* as text */
-#define XREAD_UNKNOWN (-1) /* how many entries a group has read */
+#define XID_BYTES     44u  /* Buffer size for an ID as text. */
+#define XREAD_UNKNOWN (-1) /* The number of entries that a group has read is unknown. */
 
 struct xentry {
     struct xid id;
-    ref words; /* packed: field, value, ... */
+    ref words; /* Packed strings: field, value, ... */
     uint32_t bytes, count;
     uint32_t deleted;
 };
 
 struct xnode {
-    struct xid id;         /* of its first entry */
+    struct xid id;         /* ID of the first entry. */
     struct vector entries; /* struct xentry */
     uint32_t live;
-    uint32_t spare; /* bytes that Redis takes for a node at once, until the next node begins */
-    uint64_t bytes; /* of its listpack, without the two counts of entries */
+    uint32_t spare; /* Bytes that Redis preallocates for a node, until the next node starts. */
+    uint64_t bytes; /* Size of the listpack, excluding the two entry counts. */
 };
 
 struct xpending {
@@ -40,22 +40,22 @@ struct xconsumer {
     struct by_id pending; /* struct xid */
     ref self;
     uint64_t seen_ms;
-    uint64_t id_bytes; /* of its pending IDs in RESP */
+    uint64_t id_bytes; /* Size of the pending IDs in RESP. */
 };
 
 struct xgroup {
     struct named name;
-    struct xid last; /* delivered */
+    struct xid last; /* Last delivered ID. */
     int64_t read;
     struct by_id pending;      /* struct xpending */
-    struct sequence consumers; /* by name */
+    struct sequence consumers; /* Sorted by name. */
 };
 
 struct xstream {
     struct xid last, most_deleted;
     uint64_t added;
     struct by_id nodes;     /* struct xnode */
-    struct sequence groups; /* by name */
+    struct sequence groups; /* Sorted by name. */
 };
 
 static inline struct xstream *xstream_of(const struct region *region, const struct object *object)
@@ -67,23 +67,26 @@ static inline struct xstream *xstream_of(const struct region *region, const stru
 
 struct string xid_word(struct xid id, char room[XID_BYTES]);
 struct string xnumber_word(int64_t number, char room[XID_BYTES]);
-/* "5-1", or "5" with `seq`. */
+/* Parses an ID such as "5-1". If it has no sequence number, as in "5", `seq` is used. */
 bool xid_read(struct string word, uint64_t seq, struct xid *id);
 
-/* The first entry from an ID on, the last one up to it, and the one that has it; NULL: none. */
+/* These return the first entry >= id, the last entry <= id and the entry with this ID,
+ * respectively. They return NULL if there is no such entry. */
 struct xentry *xentry_from(const struct region *region, const struct object *object, struct xid id);
 struct xentry *xentry_upto(const struct region *region, const struct object *object, struct xid id);
 struct xentry *xentry_find(const struct region *region, const struct object *object, struct xid id);
-struct xid xstream_first(const struct region *region, const struct object *object); /* or 0-0 */
+/* Returns the ID of the first entry, or 0-0 if the stream is empty. */
+struct xid xstream_first(const struct region *region, const struct object *object);
 
-/* Whether an entry whose fields and values have so many bytes goes into the last node. */
+/* Returns whether an entry whose fields and values total `bytes` fits into the last node. */
 bool xentry_joins(const struct region *region, const struct object *object, uint64_t bytes);
 void xentry_add(struct region *region, struct object *object, struct xid id, const char *words,
                 const char *end);
 void xentry_delete(struct region *region, struct object *object, struct xid id);
 void xentries_trim(struct region *region, struct object *object, uint64_t length);
 
-/* A node's listpack: its bytes, and its elements one by one. */
+/* xnode_memory returns the memory of a node's listpack, and xnode_elements passes each of its
+ * elements to a callback. */
 typedef void xelement_taker(void *user, struct string element);
 uint64_t xnode_memory(const struct xnode *node);
 void xnode_elements(const struct region *region, const struct xnode *node, xelement_taker *take,
@@ -91,13 +94,14 @@ void xnode_elements(const struct region *region, const struct xnode *node, xelem
 
 /* --- xstream_groups.c ------------------------------------------------------------------------- */
 
-/* Of an object that may be NULL. */
+/* `object` may be NULL. */
 struct xgroup *xgroup_find(const struct region *region, const struct object *object,
                            struct string name);
-/* How many entries a group that had read so many has read when it gets this one. */
+/* Returns a group's entries-read counter after it receives entry `id`, given the previous value. */
 int64_t xgroup_read_with(const struct region *region, const struct object *object, int64_t read,
                          struct xid id);
-/* Entries that it has not read; false: deleted ones make that unknown. */
+/* Gets the number of entries that the group has not read. Returns false if deletions make the
+ * number unknown. */
 bool xgroup_lag(const struct region *region, const struct object *object,
                 const struct xgroup *group, int64_t *lag);
 void xgroup_edit(struct region *region, struct object *object, const struct edit *edit);
@@ -105,34 +109,34 @@ void xgroup_destroy(struct region *region, struct object *object, struct xgroup 
 
 /* --- object_stream.c -------------------------------------------------------------------------- */
 
-/* What a part of a stream adds to its sizes. */
+/* The contribution of one part of a stream to the stream's sizes. */
 struct xsizes {
     uint64_t memory, rdb;
-    uint64_t aof; /* without the key, which each of its commands names */
+    uint64_t aof; /* Excludes the key, which each command repeats. */
     uint32_t commands;
 };
-#define XBRANCH_BYTES 24u /* a node of a radix tree, on average */
-#define XTREE_BYTES   48u /* an empty tree */
+#define XBRANCH_BYTES 24u /* Average size of a radix tree node. */
+#define XTREE_BYTES   48u /* Size of an empty radix tree. */
 void xsizes_count(struct object *object, struct xsizes sizes, bool in);
 uint64_t xid_rdb_bytes(struct xid id);
 uint64_t xid_resp_bytes(struct xid id);
 
-/* An edit: some words, then those of an entry. */
+/* An xcommand is one edit: its arguments, followed by the fields and values of an entry. */
 #define XCOMMAND_WORDS 12u
 struct xcommand {
     enum edit_op op;
     uint32_t count;
     struct string words[XCOMMAND_WORDS];
     char room[4][XID_BYTES];
-    const struct xentry *entry; /* NULL none */
+    const struct xentry *entry; /* May be NULL. */
 };
-/* The XCLAIM that makes an entry pending just so; with `last` it moves the group on, too. */
+/* Builds the XCLAIM that recreates this pending entry. With `last`, it also advances the group. */
 void xcommand_claim(struct xcommand *command, struct string group, struct string consumer,
                     const struct xpending *pending, const struct xid *last);
-/* XGROUP CREATE or SETID. */
+/* Builds XGROUP CREATE or XGROUP SETID. */
 void xcommand_group(struct xcommand *command, enum edit_op op, struct string group, struct xid last,
                     int64_t read);
-/* The edits that make this stream anew; XSETID is the last one. */
+/* xstream_commands passes the edits that recreate a stream to this callback. XSETID comes last. */
 typedef void xcommand_taker(void *user, const struct xcommand *command);
 void xstream_commands(const struct region *region, const struct object *object,
                       xcommand_taker *take, void *user);

@@ -1,4 +1,4 @@
-/* The entries of a stream and their nodes.  See xstream.h. */
+/* Manages the entries of a stream and the nodes that hold them. See xstream.h. */
 #include "sim/net/resp.h"
 #include "sim/redis/key_sizes.h"
 #include "sim/redis/object/xstream.h"
@@ -29,7 +29,7 @@ struct string xnumber_word(int64_t number, char room[XID_BYTES])
     return (struct string){room, (uint32_t)text.used};
 }
 
-/* Blanks, a plus and zeros may stand before the digits, as strtoull allows. */
+/* Parses one half of an ID. As with strtoull, whitespace, a plus sign and zeros may come first. */
 static bool half_read(const char *at, const char *end, uint64_t *half)
 {
     while (at < end && (*at == ' ' || (*at >= '\t' && *at <= '\r')))
@@ -52,14 +52,14 @@ bool xid_read(struct string word, uint64_t seq, struct xid *id)
            (dash == NULL || half_read(dash + 1, end, &id->seq));
 }
 
-/* --- finding ---------------------------------------------------------------------------------- */
+/* --- Lookup ----------------------------------------------------------------------------------- */
 
 static struct xentry *entry_at(const struct region *region, const struct xnode *node, uint32_t i)
 {
     return vector_at(region, &node->entries, i);
 }
 
-/* How many entries of a node are before an ID; `with`: or have it. */
+/* Counts the node's entries that precede an ID. With `inclusive`, an equal ID counts too. */
 static uint32_t entries_before(const struct region *region, const struct xnode *node, struct xid id,
                                bool with)
 {
@@ -111,7 +111,7 @@ struct xid xstream_first(const struct region *region, const struct object *objec
     return entry == NULL ? XID_FIRST : entry->id;
 }
 
-/* --- a node as a listpack --------------------------------------------------------------------- */
+/* --- The listpack layout of a node ------------------------------------------------------------ */
 
 static bool pair_next(const struct region *region, const struct xentry *entry, const char **at,
                       struct string pair[2])
@@ -138,7 +138,7 @@ static void number_give(uint64_t number, xelement_taker *take, void *user)
     take(user, xnumber_word((int64_t)number, room));
 }
 
-/* The fields of a node's first entry: an entry that has the same leaves them out. */
+/* Emits the field names of a node's first entry. Entries with the same fields omit them. */
 static void fields_give(const struct region *region, const struct xentry *first,
                         xelement_taker *take, void *user)
 {
@@ -197,7 +197,7 @@ uint64_t xnode_memory(const struct xnode *node)
     return jemalloc_bytes(bytes > node->spare ? bytes : node->spare);
 }
 
-/* --- changes ---------------------------------------------------------------------------------- */
+/* --- Modifications ---------------------------------------------------------------------------- */
 
 static void node_count(struct object *object, const struct xnode *node, bool in)
 {
@@ -229,7 +229,8 @@ bool xentry_joins(const struct region *region, const struct object *object, uint
            (object->entries_most == 0 || node->entries.count < object->entries_most);
 }
 
-/* The node for a new entry, taken out of the sums.  NULL: the region is full. */
+/* Returns the node for a new entry, with its sizes subtracted from the totals, or NULL if the
+ * region is full. */
 static struct xnode *node_for(struct region *region, struct object *object,
                               const struct xentry *entry, uint64_t bytes)
 {
@@ -278,7 +279,7 @@ void xentry_add(struct region *region, struct object *object, struct xid id, con
     stream->added++;
 }
 
-/* So many entries of a node that are not deleted yet, from the place `i` on. */
+/* Deletes `count` live entries of a node, starting at index `i`. */
 static void entries_delete(struct region *region, struct object *object, struct xnode *node,
                            uint32_t i, uint64_t count)
 {

@@ -1,12 +1,13 @@
-/* The groups of a stream: how far each has read, its consumers, and what is pending for them. */
+/* Manages the consumer groups of a stream: read positions, consumers and pending entries. */
 #include "sim/redis/key_sizes.h"
 #include "sim/redis/object/xstream.h"
 
 #define GROUP_BYTES    48u
 #define CONSUMER_BYTES 32u
 #define PENDING_BYTES  32u
-/* In a rewritten log, without names and IDs.  A claim counts with a time of 13 digits and fewer
- * than 10 deliveries: reading the history changes both, and is no edit. */
+/* Sizes in a rewritten AOF, excluding names and IDs. A claim is assumed to have a 13-digit time
+ * and fewer than 10 deliveries, because reading the pending history changes both without an
+ * edit. */
 #define CREATE_RESP_BYTES   46u
 #define CONSUMER_RESP_BYTES 37u
 #define CLAIM_RESP_BYTES    101u
@@ -17,7 +18,7 @@ struct xgroup *xgroup_find(const struct region *region, const struct object *obj
     return object == NULL ? NULL : by_name_find(region, &xstream_of(region, object)->groups, name);
 }
 
-/* --- how far a group is ----------------------------------------------------------------------- */
+/* --- Read position and lag -------------------------------------------------------------------- */
 
 static bool has_gap_from(const struct region *region, const struct object *object, struct xid id)
 {
@@ -26,7 +27,8 @@ static bool has_gap_from(const struct region *region, const struct object *objec
            !xid_before(deleted, xstream_first(region, object));
 }
 
-/* How many entries were ever added up to an ID: known only at the ends of the stream. */
+/* Returns how many entries were ever added up to an ID. This is known only at the two ends of
+ * the stream, and is XREAD_UNKNOWN elsewhere. */
 static int64_t added_upto(const struct region *region, const struct object *object, struct xid id)
 {
     const struct xstream *stream = xstream_of(region, object);
@@ -61,7 +63,7 @@ bool xgroup_lag(const struct region *region, const struct object *object,
     return read != XREAD_UNKNOWN;
 }
 
-/* --- sums ------------------------------------------------------------------------------------- */
+/* --- Size accounting -------------------------------------------------------------------------- */
 
 static void group_count(struct object *object, const struct xgroup *group, bool in)
 {
@@ -95,7 +97,7 @@ static void consumer_count(struct object *object, const struct xgroup *group,
     xsizes_count(object, sizes, in);
 }
 
-/* --- changes: the group is out of the sums meanwhile ------------------------------------------ */
+/* --- Modifications, during which the group is subtracted from the totals ---------------------- */
 
 struct change {
     struct region *region;
@@ -155,7 +157,7 @@ static int64_t number_of(struct string word)
     return number;
 }
 
-/* The words are those of xcommand_claim. */
+/* Applies an XCLAIM whose arguments have the layout that xcommand_claim builds. */
 static void claim(const struct change *change, const struct string *words, uint32_t count)
 {
     struct xgroup *group = change->group;

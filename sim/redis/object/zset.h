@@ -1,6 +1,6 @@
 /*
- * Sorted sets as commands read them: members in the order of their scores, and those with the same
- * score in the order of their bytes.
+ * The interface through which commands access sorted sets. Members are ordered by score, and
+ * members with equal scores are ordered by their bytes.
  */
 #ifndef SIM_REDIS_OBJECT_ZSET_H
 #define SIM_REDIS_OBJECT_ZSET_H
@@ -8,17 +8,18 @@
 #include "sim/redis/object/object.h"
 #include "sim/redis/object/score.h"
 
-/* An item of the object's order.  Its word is the one of its row in the object's dict. */
+/* An item of the object's `order`. It shares its string with the member's row in the dict. */
 struct member {
     uint64_t score;
     ref at;
     uint32_t bytes;
 };
 
-/* A cut between members.  Those before it are smaller, or the same when it stands behind them. */
+/* A boundary between members. Smaller members precede it, and so do equal ones if `behind` is
+ * set. */
 struct cut {
-    bool by_score, by_word; /* what is compared; neither: the cut stands before all members */
-    bool behind;            /* of those that are the same; with neither, behind all */
+    bool by_score, by_word; /* The keys to compare. With neither, all members count as equal. */
+    bool behind;            /* The boundary comes after the equal members instead of before them. */
     uint64_t score;
     struct string word;
 };
@@ -33,18 +34,18 @@ static inline struct string member_word(const struct region *region, const struc
     return (struct string){arena_at(region, member->at), member->bytes};
 }
 
-/* False: it is no member. */
+/* Returns false if `word` is not a member. */
 bool zset_score(const struct region *region, const struct object *zset, struct string word,
                 uint64_t *score);
 bool member_before(const struct region *region, const struct member *member, const struct cut *cut);
-/* How many members stand before a cut. */
+/* Returns the number of members before a cut. */
 uint32_t zset_before(const struct region *region, const struct object *zset, const struct cut *cut);
-/* To the next member, or the one before; false: there is none. */
+/* Moves to the next member, or to the previous one if `back`. Returns false if there is none. */
 bool zset_step(const struct region *region, const struct object *zset, struct sequence_place *place,
                bool back);
 
-/* What ZADD does; also into a set that no key has, the result of ZUNION.  Its type is set before.
- */
+/* Adds or updates a member, as ZADD does. It also works on a set without a key, such as the
+ * result of ZUNION. The object's type must already be set. */
 void zset_put(struct region *region, struct object *zset, uint64_t score, struct string word);
 void zset_clear(struct region *region, struct object *zset);
 

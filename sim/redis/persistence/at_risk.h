@@ -1,10 +1,13 @@
-/* What a start would load from a store's files, for the questions about what a fault takes. */
+/*
+ * Computes what a Redis server would load from its files at startup, in order to determine which
+ * writes a fault would lose.
+ */
 #ifndef SIM_REDIS_PERSISTENCE_AT_RISK_H
 #define SIM_REDIS_PERSISTENCE_AT_RISK_H
 
 #include "sim/redis/journal/journal.h"
 
-/* Only this many intervals are compared when the files hold another history than the process. */
+/* At most this many intervals are compared if the files' history differs from the process's. */
 #define PIECES_MAX 64
 
 struct pieces {
@@ -13,15 +16,15 @@ struct pieces {
     uint32_t unused;
 };
 
-/* Returns the last position that a start would load, and appends all of them to `pieces` unless it
- * is NULL.  With `power`, the page cache does not count. */
+/* Returns the last position that a restart would load, and appends all loaded intervals to
+ * `pieces` unless it is NULL. With `power`, data that is only in the page cache is excluded. */
 uint64_t store_find_restorable_position(const struct world *world, uint32_t id, bool power,
                                         struct pieces *pieces);
 
-/* Returns why the files of a store that is down lack a write that they held when it went down. */
+/* Returns why the files of a stopped Redis server lack a write that they held when it went down. */
 enum ledger_cause store_get_file_loss_cause(const struct world *world, uint32_t id);
 
-/* The `find_missing` of a store's struct ledger_keeper. */
+/* The `find_missing` callback of the Redis server's struct ledger_keeper. */
 void store_find_missing_writes(const struct world *world, uint32_t member, struct loss_scan *scan);
 
 #endif

@@ -1,8 +1,9 @@
 /*
- * The acknowledged writes of a store that is down which neither its files nor another node holds.
+ * Finds the acknowledged writes of a stopped Redis server that are neither in its files nor on
+ * another node.
  *
- * A damaged file still holds its writes here, because Redis refuses to load it, and only the repair
- * decides which of them come back.
+ * A damaged file still counts as holding its writes, because Redis refuses to load it, and only the
+ * repair decides which of them are recovered.
  */
 #include <assert.h>
 
@@ -19,7 +20,7 @@ struct missing_search {
     const struct world *world;
     struct loss_scan *scan;
     uint32_t member;
-    uint32_t id; /* This is 0 if the store was removed. */
+    uint32_t id; /* This is 0 if the Redis server was removed. */
     enum ledger_cause file_cause;
     bool others_hold_more; /* Another node may hold a write beyond the common prefix. */
     uint64_t received;     /* A replica has received the history up to here, but not applied it. */
@@ -32,7 +33,7 @@ static bool store_has_data_in_memory(const struct world *world, uint32_t id)
     return store_is_up(world, id) && store_at(world, id)->loading == LOADING_NO;
 }
 
-/* Returns the last position that a start would load.  A host with power keeps its page cache. */
+/* Returns the last position that a restart would load. A host with power keeps its page cache. */
 static uint64_t find_restorable_intervals(const struct world *world, uint32_t id,
                                           struct pieces *pieces)
 {
@@ -42,7 +43,7 @@ static uint64_t find_restorable_intervals(const struct world *world, uint32_t id
     pieces->count = 0;
     if (!store_is_up(world, id) || store->down == 0 || store->load.refused != 0)
         return store_find_restorable_position(world, id, !has_power, pieces);
-    /* A start continues with the files that it opened, even if an orphaned child replaces them. */
+    /* Startup continues with the files that it opened, even if an orphaned child replaces them. */
     for (uint32_t i = 0; i < store->load.pieces.count; i++) {
         const struct journal_interval *row = vector_at(&world->region, &store->load.pieces, i);
         if (pieces->count < PIECES_MAX)
@@ -109,7 +110,7 @@ static bool other_node_holds_write(const struct missing_search *search, uint32_t
     return false;
 }
 
-/* Returns the position up to which the store's files or another node hold its whole history. */
+/* Returns the position up to which this server's files or another node hold its whole history. */
 static uint64_t find_surviving_history_prefix(struct missing_search *search, uint64_t own)
 {
     const struct world *world = search->world;
@@ -164,7 +165,7 @@ static void count_write_if_missing(void *user, uint32_t write, uint32_t position
         search->scan, 1, fault != NULL ? (enum ledger_cause)fault->cause : search->file_cause);
 }
 
-/* The files hold another history than the process did, so each key decides about its writes. */
+/* The files hold a different history than the process did, so the writes are checked key by key. */
 static void find_missing_writes_by_key(struct missing_search *search, const struct pieces *files)
 {
     const struct world *world = search->world;
@@ -205,19 +206,20 @@ void store_find_missing_writes(const struct world *world, uint32_t member, struc
     struct pieces files = {.count = 0};
     const uint64_t own = id == 0 ? 0 : find_restorable_intervals(world, id, &files);
     const uint64_t prefix = find_surviving_history_prefix(&search, own);
-    if (id != 0) /* A store that is loading without having been down is in a full resync. */
+    if (id != 0) /* A server that is loading without having been down is in a full resync. */
         search.file_cause =
             store_at(world, id)->down != 0 ? store_get_file_loss_cause(world, id) : LOST_RESYNC;
     if ((own != 0 && !journal_holds(world, id, own)) ||
         (prefix != 0 && journal_made_up(world, id, prefix))) {
-        /* Other stores keep extending the journal, so its tail may be the longer search. */
+        /* Other servers keep extending the journal, so its tail may be the longer search. */
         if (journal_holds(world, id, own) && journal_end(world) - own < journal_above(world, id, 0))
             find_missing_writes_of_changed_keys(&search, &files, own);
         else
             find_missing_writes_by_key(&search, &files);
         return;
     }
-    /* Screens ask several times a second, so the common cases need no pass over the writes. */
+    /* Screens call this several times a second, so the common cases avoid a pass over the
+     * writes. */
     const uint64_t asked = loss_scan_get_stored_write_count(scan);
     if (!search.others_hold_more && !loss_scan_needs_loss_causes(scan)) {
         if (prefix == 0 || asked == journal_above(world, id, 0)) {

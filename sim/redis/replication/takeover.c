@@ -1,8 +1,10 @@
 /*
- * FAILOVER: a master that is well hands its role to a replica.  It holds all writes until the
- * replica has what it has, becomes its replica, and asks it with PSYNC FAILOVER to be the master.
+ * Implements FAILOVER, with which a healthy master hands its role to a replica. The master pauses
+ * writes until the replica has caught up, becomes a replica of that node, and sends it PSYNC
+ * FAILOVER to promote it.
  *
- * failoverCommand, updateFailoverStatus, abortFailover of Redis 7.0 (replication.c).
+ * This follows failoverCommand, updateFailoverStatus and abortFailover of Redis 7.0
+ * (replication.c).
  */
 #include "sim/redis/commands/query.h"
 
@@ -11,7 +13,7 @@ static struct takeover *takeover_of(const struct world *world, uint32_t id)
     return &store_at(world, id)->tools.takeover;
 }
 
-/* "FAILOVER to 10.0.0.2:6379 WORDS", "FAILOVER to any replica WORDS" */
+/* Logs "FAILOVER to 10.0.0.2:6379" or "FAILOVER to any replica", followed by `words` and `why`. */
 static void say(struct world *world, uint32_t id, const char *words, const char *why)
 {
     uint32_t target = takeover_of(world, id)->target;
@@ -33,7 +35,7 @@ static void takeover_abort(struct world *world, uint32_t id, const char *why)
     takeover_end(world, id);
 }
 
-/* --- its steps -------------------------------------------------------------------------------- */
+/* --- Failover steps --------------------------------------------------------------------------- */
 
 static void takeover_run(struct world *world, uint32_t id)
 {
@@ -42,7 +44,7 @@ static void takeover_run(struct world *world, uint32_t id)
     repl_order(world, id, takeover->target, false);
 }
 
-/* The replica that has all, or 0. */
+/* Returns an eligible replica that has acknowledged the master's offset, or 0. */
 static uint32_t caught_up(const struct world *world, uint32_t id)
 {
     const struct repl *repl = &store_at(world, id)->repl;
@@ -100,12 +102,12 @@ bool takeover_asked(struct world *world, uint32_t id, uint64_t replid)
     return true;
 }
 
-/* --- the command ------------------------------------------------------------------------------ */
+/* --- The FAILOVER command --------------------------------------------------------------------- */
 
 struct wanted {
     int64_t timeout_ms;
     int64_t port;
-    const char *host; /* NULL: any replica */
+    const char *host; /* NULL means any replica. */
     bool force;
 };
 
@@ -132,7 +134,7 @@ static bool words_read(struct query *query, struct wanted *wanted)
     return true;
 }
 
-/* Why it cannot begin; NULL: it can. */
+/* Returns the error that prevents the failover from starting, or NULL. */
 static const char *refused(const struct world *world, uint32_t id, const struct wanted *wanted,
                            uint32_t target)
 {

@@ -1,4 +1,7 @@
-/* Spring evicts the destination that was cached first, however often it has been used since. */
+/*
+ * Models the destination cache of Spring's simple STOMP broker. Spring evicts the destination that
+ * was cached first, however often it has been used since.
+ */
 #include "sim/server/server_state.h"
 
 struct cache_entry {
@@ -35,7 +38,7 @@ bool broker_cache_add(struct world *world, struct broker_cache *cache, struct ws
         return false;
     const uint32_t entry = rows_take(&world->region, &cache->entries, sizeof(struct cache_entry));
     if (entry == 0)
-        return false; /* The region is full, so the world stops. */
+        return false; /* The region is full, so the simulation stops. */
     *connected_users_word(world, &cache->rooms, audience, room.number) = 1;
     *entry_at(world, cache, entry) =
         (struct cache_entry){.audience = audience, .first_seat = room.number};

@@ -1,4 +1,4 @@
-/* Who the bus of a server is, and what is published there. */
+/* Resolves and validates a server's bus settings, and publishes messages to the bus. */
 #include "sim/server/chat/bus.h"
 
 #include "sim/net/bus_message.h"
@@ -37,14 +37,14 @@ bool bus_takes(const struct world *world, uint32_t id)
     return bus_publishes(world, id) || bus_subscribes(world, id);
 }
 
-/* --- its parameters --------------------------------------------------------------------------- */
+/* --- Parameters ------------------------------------------------------------------------------- */
 
 static bool names_check(struct world *world, uint32_t id, const uint64_t *values,
                         uint16_t parameter, struct error *error)
 {
     const char *names = string_at(world, (ref)values[parameter]);
     if (names[0] == 0 || strcmp(names, parameter_text(world, id, parameter)) == 0)
-        return true; /* what it names may have been removed */
+        return true; /* An unchanged value is valid even if its components were removed. */
     if (bus_via(world, names)[0] != 0)
         return sentinel_check_names(world, names, parameter, error);
     char name[NAME_BYTES];
@@ -109,7 +109,7 @@ void bus_changed(struct world *world, uint32_t id, unsigned parameter)
         keepalive_apply(world, id, v->subscription.on.socket);
 }
 
-/* --- publishing ------------------------------------------------------------------------------- */
+/* --- Publishing ------------------------------------------------------------------------------- */
 
 void bus_publish_job(struct world *world, uint32_t id, uint32_t job)
 {

@@ -1,5 +1,5 @@
 /*
- * How a server finds out that its bus has failed silently: AMQP heartbeats, and the Sentinels'
+ * Detects silent failures of a server's bus, through AMQP heartbeats and the Sentinels'
  * +switch-master channel (as go-redis uses it). TCP keepalive is in bus_open.
  */
 #include "sim/net/payload.h"
@@ -13,7 +13,7 @@ struct sentinel_watch {
     uint32_t socket;
     uint16_t connected;
     uint16_t switched; /* A +switch-master message is waiting for the new address. */
-    uint32_t master;   /* The last answer on this connection, or 0. */
+    uint32_t master;   /* The master last reported on this connection, or 0. */
 };
 
 static struct sentinel_watch *watch_at(const struct world *world, const struct subscription *s,
@@ -104,7 +104,8 @@ static void sentinels_ping(struct world *world, uint32_t id)
     }
 }
 
-/* It also asks for the master, because it may have missed a failover while disconnected. */
+/* Subscribes and also asks for the master, because the server may have missed a failover while
+ * disconnected. */
 static void sentinel_subscribe(struct world *world, uint32_t id, uint32_t socket)
 {
     const struct string words[] = {string_of("SUBSCRIBE"), string_of("+switch-master")};
@@ -172,7 +173,7 @@ void bus_monitor_socket(struct world *world, uint32_t id, uint32_t socket, enum 
     }
 }
 
-/* --- lifecycle -------------------------------------------------------------------------------- */
+/* --- Lifecycle -------------------------------------------------------------------------------- */
 
 void bus_monitor_due(struct world *world, uint32_t id)
 {

@@ -1,4 +1,7 @@
-/* Whether a server can actually receive from its bus, which the server itself may not know. */
+/*
+ * Determines whether a server can actually receive from its bus, which the server itself may not
+ * know.
+ */
 #include "sim/net/tcp/tcp_state.h"
 #include "sim/net/way.h"
 #include "sim/sentinel/sentinel.h"
@@ -31,7 +34,7 @@ static enum state topic_state(const struct world *world, const struct log_view *
     return state;
 }
 
-/* Whether most of the running Sentinels report another master. */
+/* Returns whether a majority of the running Sentinels report another master. */
 static bool was_replaced(const struct world *world, const char *sentinels, uint32_t store)
 {
     int votes = 0;

@@ -1,4 +1,7 @@
-/* A Kafka as the bus of chat servers: each publishes to its topic, and reads all of it. */
+/*
+ * Uses Kafka as the bus of chat servers. Each server publishes to the topic and reads all of its
+ * partitions.
+ */
 #include "sim/kafka/broker.h"
 #include "sim/net/failure.h"
 #include "sim/net/bus_message.h"
@@ -25,7 +28,8 @@ static void tick_later(struct world *world, uint32_t id)
         world_after(world, TICK_NS, id, SERVER_EVENT_TOPIC, &nothing);
 }
 
-/* When it knows where each partition ends, it misses nothing from now on. */
+/* The subscription is active once the position in every partition is known, because no later
+ * message can be missed. */
 void bus_topic_look(struct world *world, uint32_t id)
 {
     struct server *v = server_of(world, id);
@@ -36,7 +40,7 @@ void bus_topic_look(struct world *world, uint32_t id)
         subscription_stands(world, id, component_named(world, names, 0));
 }
 
-/* All servers that read the topic will get it. */
+/* Records that every server that reads the topic is due to receive the message. */
 static void all_will_read(struct world *world, uint32_t id, const struct topic_owed *what)
 {
     uint32_t root = kafka_broker_root(world, component_named(world, topic_names(world, id), 0));
@@ -152,7 +156,8 @@ bool bus_topic_settle(struct world *world, uint32_t id)
     return true;
 }
 
-/* A job that is still queued has timed out.  It is nearly always the first, as all wait as long. */
+/* A job that is still queued has timed out. It is nearly always the first, because all jobs have
+ * the same timeout. */
 void bus_topic_leave(struct world *world, uint32_t id, uint32_t job)
 {
     struct server *v = server_of(world, id);

@@ -6,7 +6,7 @@
 #include "sim/server/server_state.h"
 #include "sim/sql/history.h"
 
-/* --- settings --------------------------------------------------------------------------------- */
+/* --- Settings --------------------------------------------------------------------------------- */
 
 static const struct error_code not_a_table = {
     .message = {{"`{0}` is of kind {1}, but history= requires a table",
@@ -61,7 +61,7 @@ void catch_up_configure(struct world *world, uint32_t id, bool is_removed)
     history_set_table(world, table);
 }
 
-/* --- messages --------------------------------------------------------------------------------- */
+/* --- Messages --------------------------------------------------------------------------------- */
 
 static uint32_t host_key_of(const struct world *world, uint32_t id, const struct job *j)
 {
@@ -80,7 +80,7 @@ void catch_up_frame_read(struct world *world, uint32_t id, struct job *j,
     }
 }
 
-/* Returns true if the job is over, because its route has returned a name instead of `ok`. */
+/* Returns true if the job has finished, because its route returned an outcome other than `ok`. */
 static bool message_acknowledge(struct world *world, uint32_t id, uint32_t job)
 {
     const struct server *v = server_of(world, id);
@@ -88,7 +88,7 @@ static bool message_acknowledge(struct world *world, uint32_t id, uint32_t job)
     const uint32_t host_key = host_key_of(world, id, j);
     struct channel *channel = channel_at(world, v, j->channel);
     if (history_message(world, host_key, j->number) == 0)
-        return false; /* It was sent while no server had a history. */
+        return false; /* The message was sent while no server had a history. */
     const struct message ack = {.bytes = WS_ACK_BYTES, .type = WS_ACK, .ws = {.number = j->number}};
     if (channel->socket != 0) /* If the buffer is full, the client resends. */
         channel_send_frame(world, id, channel, &ack);
@@ -104,7 +104,7 @@ static bool message_acknowledge(struct world *world, uint32_t id, uint32_t job)
     return true;
 }
 
-/* --- catch-up requests ------------------------------------------------------------------------ */
+/* --- Catch-up requests ------------------------------------------------------------------------ */
 
 void catch_up_free(struct world *world, struct job *j)
 {
@@ -157,7 +157,7 @@ static void request_end(struct world *world, uint32_t id, uint32_t job)
     work_over(world, id, job);
 }
 
-/* The page is fixed now, and is sent after its CPU time. */
+/* Reads the page now, and sends it after its CPU time. */
 static void page_prepare(struct world *world, uint32_t id, uint32_t job, uint32_t max)
 {
     struct job *j = job_at(world, server_of(world, id), job);

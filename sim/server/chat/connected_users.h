@@ -1,7 +1,4 @@
-/*
- * What a server knows of the people of each client: who of them is connected here, and who is
- * logged in.
- */
+/* Tracks which of each client's users are connected to a server and which are logged in. */
 #ifndef SIM_SERVER_AUDIENCE_H
 #define SIM_SERVER_AUDIENCE_H
 
@@ -10,35 +7,38 @@
 
 struct job;
 
-/* A word for each connection of a client, by its number: rooms are ranges of them.  In `audiences`
- * the channel of a WebSocket, 0: it has none; in `visitors` a login (sessions.c). */
+/* One 32-bit entry per connection of a client, indexed by connection number, so a room is a
+ * range of entries. In `audiences`, an entry is the WebSocket's channel, or 0 if there is none.
+ * In `visitors`, it is a login (sessions.c). */
 struct connected_users {
-    uint32_t client; /* ws_client_key; 0: a free row */
+    uint32_t client; /* ws_client_key, or 0 if the row is free. */
     uint32_t limit;
     ref words; /* u32[limit] */
 };
 
 /* --- rooms.c ---------------------------------------------------------------------------------- */
 
-/* A row of `audiences` with a word for this connection; 0: the region is full. */
+/* Returns the client's row of `audiences`, grown to have an entry for this connection, or 0 if
+ * the region is full. */
 uint32_t connected_users_need(struct world *world, struct rows *audiences, struct ws_who who);
 uint32_t connected_users_find(const struct world *world, const struct rows *audiences,
                               uint32_t client);
-/* NULL: there is none. */
+/* Returns NULL if there is no such entry. */
 uint32_t *connected_users_word(const struct world *world, const struct rows *audiences,
                                uint32_t audience, uint32_t number);
 void audiences_clear(struct world *world, struct rows *audiences);
 
-/* --- sessions.c: who is logged in ---------------------------------------------------------------
- */
+/* --- sessions.c: login sessions --------------------------------------------------------------- */
 
-const char *sessions_store(const struct world *world, uint32_t id); /* "": no store has them */
-/* The request comes from a visitor, and logins live somewhere. */
-bool sessions_wanted(const struct job *job); /* of a server that keeps sessions */
-/* In this server's memory: 200, or 401.  0: a store is asked. */
+/* Returns the name of the Redis that stores the sessions, or "" if there is none. */
+const char *sessions_store(const struct world *world, uint32_t id);
+/* Returns whether the request comes from a user who needs a session. */
+bool sessions_wanted(const struct job *job); /* Only call this if the server keeps sessions. */
+/* Looks up the session in this server's memory and returns 200 or 401. Returns 0 if Redis must
+ * be queried. */
 uint32_t sessions_look(struct world *world, uint32_t id, struct job *job);
 void sessions_ask(struct world *world, uint32_t id, uint32_t job); /* work_back follows. */
-/* The store answered: the status is 200, or 401. */
+/* Converts the Redis reply into the status 200 or 401. */
 uint32_t sessions_status(struct world *world, uint32_t id, const struct job *job,
                          const struct message *response);
 bool sessions_check(struct world *world, uint32_t id, const uint64_t *values, struct error *error);

@@ -10,7 +10,7 @@ enum {
     MESSAGE_OVERHEAD_BYTES = 1400,
     /* A waiting delivery is one task that shares the payload.  Its size is an estimate. */
     DELIVERY_BYTES = 500,
-    /* A thread takes so many deliveries of a message at once, which saves events. */
+    /* A thread takes this many deliveries of a message at once, which saves simulation events. */
     SLICE_DELIVERIES = 16
 };
 
@@ -59,7 +59,7 @@ static void release_heap(struct server *server, const struct job *job, uint64_t 
     server->stomp.queued_bytes -= bytes;
 }
 
-/* --- inbound --- */
+/* --- Inbound ---------------------------------------------------------------------------------- */
 
 void stomp_receive(struct world *world, uint32_t id, uint32_t job)
 {
@@ -100,7 +100,7 @@ void stomp_broadcast(struct world *world, uint32_t id, uint32_t job)
         stomp_queue_outbound(world, id, job);
 }
 
-/* --- outbound --- */
+/* --- Outbound --------------------------------------------------------------------------------- */
 
 static uint64_t delivery_bytes(const struct job *job)
 {

@@ -15,14 +15,14 @@
 
 struct stomp_pool {
     struct job_queue waiting;
-    uint32_t started; /* The most threads that were ever busy. */
+    uint32_t started; /* The maximum number of threads that were ever busy. */
     uint64_t busy;
     struct busy_time time;
 };
 
 /* The simple broker's cache of each room's subscribers (DefaultSubscriptionRegistry). */
 struct broker_cache {
-    struct rows rooms;   /* Audiences, in which the word of a cached room's first seat is 1. */
+    struct rows rooms;   /* Like `audiences`. The entry of a cached room's first user is 1. */
     struct rows entries; /* The cached rooms, which `order` lists from the oldest to the newest. */
     struct row_list order;
     uint64_t count;
@@ -32,7 +32,7 @@ struct stomp {
     struct stomp_pool inbound, outbound;
     struct broker_cache cache;
     uint64_t subscriptions;
-    uint64_t queued_bytes;   /* The heap that both queues hold. */
+    uint64_t queued_bytes;   /* The heap memory that both queues use. */
     uint64_t blocked_writes; /* The outbound threads that wait for a stalled client. */
     uint64_t cache_misses;   /* This counter outlives the process. */
 };
@@ -62,14 +62,14 @@ void stomp_end(struct world *world, uint32_t id);
 void stomp_session_open(struct world *world, uint32_t id, uint32_t job);
 /* A frame had to be buffered.  Returns false if its write now holds the job's thread. */
 bool stomp_session_buffered(struct world *world, uint32_t id, uint32_t job, uint32_t channel);
-/* The kernel has taken some of the buffered frames. */
+/* The kernel has accepted some of the buffered frames. */
 void stomp_session_flushed(struct world *world, uint32_t id, uint32_t channel);
 void stomp_session_write_timed_out(struct world *world, uint32_t id, uint32_t writer);
 void stomp_session_closed(struct world *world, uint32_t id, uint32_t channel);
 
 /* --- broker_cache.c --- */
 
-/* Adds the room whose first seat is `room.number`.  Returns false if it was cached already. */
+/* Adds the room whose first user is `room.number`. Returns false if it was already cached. */
 bool broker_cache_add(struct world *world, struct broker_cache *cache, struct ws_who room,
                       uint64_t max_rooms);
 void broker_cache_clear(struct world *world, struct broker_cache *cache);

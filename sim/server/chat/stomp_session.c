@@ -1,10 +1,10 @@
 /*
- * A STOMP session, and what happens when its client stops reading.
+ * Models a STOMP session, including what happens when its client stops reading.
  *
- * As in ConcurrentWebSocketSessionDecorator, the first write that does not fit holds an outbound
- * thread, and later messages are buffered.  Such a message closes the session if the write is older
- * than send_time_limit, or if the buffer exceeds send_buffer.  The thread still waits until
- * Tomcat's send_timeout.  A job of the type WS_DELIVERY, the writer, stands for that thread.
+ * As in ConcurrentWebSocketSessionDecorator, the first write that does not fit blocks an outbound
+ * thread, and later messages are buffered. Such a message closes the session if the write is older
+ * than send_time_limit, or if the buffer exceeds send_buffer. The thread still waits until Tomcat's
+ * send_timeout. A job of the type WS_DELIVERY, the writer, represents that thread.
  */
 #include "sim/server/server_state.h"
 
@@ -50,7 +50,7 @@ static void block_thread(struct world *world, uint32_t id, uint32_t job, uint32_
     struct server *server = server_of(world, id);
     const uint32_t writer = rows_take(&world->region, &server->jobs, sizeof(struct job));
     if (writer == 0)
-        return; /* The region is full, so the world stops. */
+        return; /* The region is full, so the simulation stops. */
     struct job *slice = job_at(world, server, job);
     struct channel *session = channel_at(world, server, channel);
     *job_at(world, server, writer) =

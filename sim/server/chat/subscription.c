@@ -1,9 +1,10 @@
 /*
- * A server's subscription to its bus: a connection of its own, on which only the bus speaks.
+ * Manages a server's subscription to its bus, a dedicated connection on which only the bus sends
+ * messages.
  *
  * A subscriber sends nothing, so it notices a failure only when the connection ends
- * (pubsub.failover.1), or through keepalive or bus_monitor.c. It then reconnects every 100 ms,
- * or with Lettuce's backoff.
+ * (pubsub.failover.1), or through keepalive or bus_monitor.c. It then reconnects every 100 ms, or
+ * with Lettuce's backoff.
  */
 #include "sim/net/payload.h"
 #include "sim/net/bus_message.h"
@@ -64,7 +65,7 @@ bool subscription_is_away(const struct world *world, uint32_t id)
     return component_at(world, id)->up && subscription_of(world, id)->away != 0;
 }
 
-/* --- looking for a way ------------------------------------------------------------------------ */
+/* --- Connecting ------------------------------------------------------------------------------- */
 
 static void wait_for(struct world *world, uint32_t id, uint64_t delay_ns)
 {
@@ -126,7 +127,7 @@ void subscription_begin(struct world *world, uint32_t id)
     if (s->channel == 0) {
         s->channel = rows_take(&world->region, &v->channels, sizeof(struct channel));
         if (s->channel == 0)
-            return; /* the region is full: the world stops */
+            return; /* The region is full, so the simulation stops. */
         *channel_at(world, v, s->channel) =
             (struct channel){.state = CHANNEL_OPEN, .flags = CHANNEL_BUS};
     }
@@ -178,7 +179,7 @@ void subscription_thaw(struct world *world, uint32_t id)
     subscription_due(world, id);
 }
 
-/* --- its socket ------------------------------------------------------------------------------- */
+/* --- Socket events ---------------------------------------------------------------------------- */
 
 static void subscription_ask(struct world *world, uint32_t id)
 {
@@ -199,7 +200,7 @@ void subscription_stands(struct world *world, uint32_t id, uint32_t at)
     trace(world, id, TRACE_BUS_JOINED, at, 0);
 }
 
-/* -LOADING, or too many clients: it tries again. */
+/* After an error such as -LOADING or too many clients, the server reconnects. */
 static void subscription_answered(struct world *world, uint32_t id)
 {
     struct subscription *s = subscription_of(world, id);
@@ -214,7 +215,8 @@ static void subscription_answered(struct world *world, uint32_t id)
     subscription_stands(world, id, s->on.to);
 }
 
-/* A RabbitMQ: what comes after the handshake is read when it is its turn. */
+/* Handles a socket event for RabbitMQ. Messages after the handshake are read later, by
+ * subscription_settle. */
 static void subscription_exchange(struct world *world, uint32_t id, enum socket_event what)
 {
     struct subscription *s = subscription_of(world, id);
@@ -227,7 +229,7 @@ static void subscription_exchange(struct world *world, uint32_t id, enum socket_
         s->readable = 1;
     } else if (exchange_hear(world, id, &s->link, &news)) {
         subscription_stands(world, id, s->on.to);
-        if (parameter_text(world, id, SERVER_BUS)[0] != 0) /* It publishes to the same node. */
+        if (parameter_text(world, id, SERVER_BUS)[0] != 0) /* Publish to the same node. */
             server_target(world, id, POOL_BUS)->discovery.turn = s->route.turn;
         bus_monitor_arm(world, id, exchange_heartbeat_due(&s->link));
     }
@@ -261,7 +263,7 @@ void subscription_socket(struct world *world, uint32_t id, uint32_t connection,
         s->readable = 1;
         break;
     case SOCKET_CLOSED:
-        s->ended = 1; /* what was sent before is read first */
+        s->ended = 1; /* Data that has already arrived is read first. */
         break;
     case SOCKET_FAILED:
     case SOCKET_RESET:
@@ -272,14 +274,14 @@ void subscription_socket(struct world *world, uint32_t id, uint32_t connection,
     }
 }
 
-/* --- messages --------------------------------------------------------------------------------- */
+/* --- Messages --------------------------------------------------------------------------------- */
 
 static void subscription_take(struct world *world, uint32_t id, ref post)
 {
     struct server *v = server_of(world, id);
     uint32_t job = rows_take(&world->region, &v->jobs, sizeof(struct job));
     if (job == 0)
-        return; /* the region is full: the world stops */
+        return; /* The region is full, so the simulation stops. */
     const struct bus_message *p = bus_message_at(world, post);
     *job_at(world, v, job) =
         (struct job){.channel = v->subscription.channel,
@@ -299,7 +301,8 @@ static void subscription_take(struct world *world, uint32_t id, ref post)
     work_queue(world, id, job);
 }
 
-/* The next message; *post 0: an operator's words, which are for nobody. */
+/* Reads the next message, and returns false if there is none. *post is 0 for a message from an
+ * operator, which has no recipients. */
 static bool subscription_hear(struct world *world, uint32_t id, ref *post)
 {
     struct subscription *s = subscription_of(world, id);
@@ -309,7 +312,7 @@ static bool subscription_hear(struct world *world, uint32_t id, ref *post)
         if (!topic_read(world, &server_of(world, id)->topic, post))
             return false;
         bus_message_carry(&message, *post);
-        payload_drop(world, &message);                      /* in hand until the event is over */
+        payload_drop(world, &message); /* The message stays valid until this event ends. */
         if (server_of(world, id)->topic.records.count == 0) /* poll() fetches again at once. */
             bus_topic_look(world, id);
         return true;

@@ -1,8 +1,9 @@
 /*
- * Load shedding (concurrency_limit, queue_timeout), and the cost of a process that is still cold.
+ * Implements load shedding (concurrency_limit, queue_timeout) and the extra CPU cost of a cold
+ * process.
  *
- * The limit counts a request from when it is read until it is answered, its wait for a thread
- * included.  The page of health checks is not counted.
+ * The limit counts a request from when it is read until its response is sent, including its wait
+ * for a thread. Health checks are not counted.
  */
 #include "sim/server/server_state.h"
 
@@ -83,7 +84,7 @@ bool admit_expires(struct world *world, uint32_t id, struct job_queue *queue)
     return true;
 }
 
-/* TRUTH cures.jvm.warmup: classes are loaded, code is interpreted, then compiled twice. */
+/* TRUTH cures.jvm.warmup: classes are loaded, and code is interpreted and then compiled twice. */
 uint64_t warmup_cost(struct world *world, uint32_t id, uint64_t cost_ns)
 {
     static const struct {
@@ -92,7 +93,7 @@ uint64_t warmup_cost(struct world *world, uint32_t id, uint64_t cost_ns)
     uint64_t nth = ++server_of(world, id)->admission.worked;
     if (parameter_get(world, id, SERVER_WARMUP) == 0)
         return cost_ns;
-    uint64_t most_ns = 86400 * SECOND_NS; /* nothing overflows */
+    uint64_t most_ns = 86400 * SECOND_NS; /* Prevents overflow. */
     for (size_t i = 0; i < sizeof stages / sizeof stages[0] && cost_ns < most_ns; i++)
         if (nth <= stages[i].until)
             return cost_ns * stages[i].tenths / 10;

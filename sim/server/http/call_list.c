@@ -1,8 +1,8 @@
 /*
- * What calls= and the calls_... settings say of each call.
+ * Resolves calls= and the calls_... settings into the settings of each call.
  *
- * via= stands in place of a single name of calls=, or of the first store of a list; beside
- * databases and servers only, it is one more call at the end.
+ * via= replaces the only name in calls=, or the first Redis server in a list. If the list has only
+ * databases and servers, via= adds one more call at the end.
  */
 #include <string.h>
 
@@ -17,8 +17,8 @@
 
 struct call_list {
     struct call_settings at[CALLS_MOST];
-    uint32_t listed; /* by calls= and via=: so long are the lists of values */
-    uint32_t count;  /* with those that only calls_at_start= names */
+    uint32_t listed; /* Calls from calls= and via=. Value lists must have this length. */
+    uint32_t count;  /* Also includes the calls that only calls_at_start= names. */
     bool too_many;
 };
 
@@ -27,7 +27,7 @@ bool calls_take_list(unsigned parameter)
     return parameter >= SERVER_CALLS_OP && parameter <= SERVER_CALLS_TIMEOUT;
 }
 
-/* --- names ------------------------------------------------------------------------------------ */
+/* --- Names ------------------------------------------------------------------------------------ */
 
 static bool is_yes(const char *word)
 {
@@ -87,9 +87,9 @@ static void list_names(const struct world *world, const uint64_t *values, bool h
             list_add(world, list, name)->at_start = 1;
 }
 
-/* --- are they right? -------------------------------------------------------------------------- */
+/* --- Validation ------------------------------------------------------------------------------- */
 
-/* What it named before may have been removed. */
+/* Names from the current value are not checked, because their components may have been removed. */
 static bool names_check(const struct world *world, uint32_t id, const uint64_t *values,
                         uint16_t row, struct error *error)
 {
@@ -185,9 +185,10 @@ bool calls_check(struct world *world, uint32_t id, const uint64_t *values, struc
            pools_check(world, id, values, SERVER_POOL, error);
 }
 
-/* --- values ----------------------------------------------------------------------------------- */
+/* --- Values ----------------------------------------------------------------------------------- */
 
-/* For the place i of calls=; who has none there gets what holds for all, or else the usual. */
+/* Returns a setting's value for call i. A call that has no entry in a list gets `default_value`,
+ * and a single value applies to all calls. */
 static uint64_t value_for(const struct world *world, uint32_t id, unsigned row,
                           const struct call_list *list, uint32_t i, uint64_t usual)
 {
@@ -230,7 +231,7 @@ static void call_values(const struct world *world, uint32_t id, const struct cal
         call->connections = 0;
 }
 
-/* The cache stands in front of the first database, or else of the first call. */
+/* The cache is in front of the first database, or else of the first call. */
 static void list_cached(struct call_list *list)
 {
     const struct call_settings *behind = NULL;
@@ -263,7 +264,8 @@ static void client_choose(const struct world *world, uint32_t id, const char *na
         call->timeout_ns = calls_redis_timeout(world, id, call->timeout_ns);
 }
 
-/* The bus, the session store and the cache share the settings that are not lists. */
+/* Configures the bus, the session store or the cache, which share the settings that are not
+ * lists. */
 static void place_read(struct world *world, uint32_t id, const struct call_list *list,
                        enum server_pool pool, const char *names)
 {
@@ -289,7 +291,7 @@ static void place_read(struct world *world, uint32_t id, const struct call_list 
 
 static void list_read(struct world *world, uint32_t id, struct call_list *list)
 {
-    /* Calls may still wait at a place that the list no longer has. */
+    /* Calls may still be waiting for a target that is no longer in the list. */
     static const struct call_settings nobody = {.connections = CALL_CONNECTIONS_DEFAULT,
                                                 .timeout_ns = TIMEOUT_USUAL_NS};
     const char *via = parameter_text(world, id, SERVER_VIA);
@@ -301,7 +303,7 @@ static void list_read(struct world *world, uint32_t id, struct call_list *list)
         const struct call_settings previous = call_target_at(world, id, i + 1)->settings;
         struct call_settings *call = &list->at[i];
         if (kind_named(world, call->name) == KIND_NONE && strcmp(previous.name, call->name) == 0)
-            call->sql = previous.sql; /* it was removed */
+            call->sql = previous.sql; /* The target was removed. */
         call_values(world, id, list, i, call);
         call->reads_later = reads_later;
         reads_later = reads_later || (call->sql && !call_writes(call));

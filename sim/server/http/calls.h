@@ -47,22 +47,23 @@ enum actuator_port { ACTUATOR_PORT_OWN, ACTUATOR_PORT_SHARED };
 
 #define CALLS_MOST PARAMETER_LIST_MOST
 
-/* Places of a server's calls. */
+/* The indexes of a server's call targets. */
 enum server_pool {
     POOL_BUS,      /* bus= or publish= */
     POOL_SESSIONS, /* sessions=NAME */
     POOL_CACHE,
-    POOL_CALLS, /* the first of calls= or via=; the others follow, then those of calls_at_start= */
+    POOL_CALLS, /* The first of calls= or via=. The others follow, then calls_at_start=. */
     POOLS = POOL_CALLS + CALLS_MOST
 };
 
-/* A queue of jobs through next. */
+/* A queue of jobs, linked through `next`. */
 struct job_queue {
     struct row_list jobs;
     uint32_t count;
 };
 
-/* The index of a place's target.  Waiting calls of `calls=` proceed before the others. */
+/* Converts an enum server_pool to a target index. Waiting calls of `calls=` proceed before the
+ * others. */
 static inline uint32_t server_target_index(uint32_t pool)
 {
     return pool >= POOL_CALLS ? pool - POOL_CALLS + 1 : CALLS_MOST + 1 + pool;
@@ -78,14 +79,15 @@ enum job_stage { STAGE_NONE, STAGE_DIRECT, STAGE_SESSION, STAGE_BUS, STAGE_HEALT
 
 struct job;
 
-/* --- call_list.c: what the settings say --- */
+/* --- call_list.c: the call settings ----------------------------------------------------------- */
 
 bool calls_take_list(unsigned parameter);
 bool calls_check(struct world *world, uint32_t id, const uint64_t *values, struct error *error);
-/* Checks a parameter that names a store, its Sentinels, a balancer before stores, or a cluster. */
+/* Checks a parameter that names a Redis server, its Sentinels, a balancer in front of Redis, or
+ * a cluster. */
 bool calls_check_redis(struct world *world, const char *names, uint16_t parameter,
                        const struct error_code *wrong_kind, struct error *error);
-void calls_read(struct world *world, uint32_t id); /* at its start, and after each change */
+void calls_read(struct world *world, uint32_t id); /* Called at startup and after each change. */
 void server_schedule(struct world *world, uint32_t id);
 void calls_changed(struct world *world, uint32_t id, unsigned parameter);
 
@@ -97,27 +99,30 @@ void job_run_start(struct world *world, uint32_t id, uint32_t job);
 bool job_direct_continue(struct world *world, uint32_t id, uint32_t job);
 /* Returns the status of the response, or 0 if the run has to wait. */
 uint32_t job_run_continue(struct world *world, uint32_t id, uint32_t job);
-/* Completes the request and starts the call; work_back follows. */
+/* Fills in the rest of the request and starts the call; work_back follows. */
 void job_call_start(struct world *world, uint32_t id, uint32_t job, enum job_stage stage,
                     struct call_request *request);
-/* Reports a timeout that expired while the process stood still. */
+/* Reports a timeout that expired while the process was stopped. */
 void job_call_expire(struct world *world, uint32_t id, uint32_t job);
 void server_call_result(struct world *world, uint32_t id, const struct call_result *result);
-bool calls_settle(struct world *world, uint32_t id); /* true: a call went on */
-/* Those of calls_at_start= begin; false: there are none.  Else lifetime_asked follows. */
+bool calls_settle(struct world *world, uint32_t id); /* Returns true if a call made progress. */
+/* Starts the calls of calls_at_start=, after which lifetime_asked follows. Returns false if
+ * there are none. */
 bool calls_at_start(struct world *world, uint32_t id);
 
 /* --- actuator.c: /actuator/health --- */
 
-/* Whether the target of this call has a health indicator. */
+/* Returns whether the target of this call has a health indicator. */
 bool actuator_checks(const struct world *world, uint32_t id, uint32_t pool);
-uint32_t actuator_target(const struct world *world, uint32_t id, uint32_t pool); /* 0: none */
-/* Whether the server subscribes to a bus that has an indicator, and is disconnected from it. */
+/* Returns 0 if there is none. */
+uint32_t actuator_target(const struct world *world, uint32_t id, uint32_t pool);
+/* Returns whether the server subscribes to a bus that has an indicator, and is disconnected from
+ * it. */
 bool actuator_bus_is_down(const struct world *world, uint32_t id);
 /* Runs the job's next indicator, or responds if there is none. */
 void actuator_continue(struct world *world, uint32_t id, uint32_t job);
 
-/* --- needs.c: the same with its bus, its cache and the store of its logins -------------------- */
+/* --- dependencies.c: the call targets, the bus, the cache and the session store --------------- */
 
 unsigned server_asks(const struct world *world, uint32_t id);
 uint32_t server_leads_to(const struct world *world, uint32_t id, uint32_t i);

@@ -1,5 +1,6 @@
 /*
- * concurrency_limit=gradient2: each answer moves the limit by how long it took against the usual.
+ * Implements concurrency_limit=gradient2. Each response adjusts the limit by comparing its latency
+ * with the long-term average.
  */
 #include "sim/server/http/admission.h"
 
@@ -7,8 +8,8 @@
 #define LEAST        (20 * ONE)
 #define MOST         (200 * ONE)
 #define HEADROOM     (4 * ONE)
-#define PLAIN        10u  /* answers */
-#define WINDOW       600u /* answers of the exponential average */
+#define PLAIN        10u  /* Samples that use a simple average. */
+#define WINDOW       600u /* Samples in the exponential average. */
 #define TOOK_MOST_NS (3600 * SECOND_NS)
 
 void gradient_begin(struct gradient *gradient)
@@ -39,7 +40,7 @@ void gradient_sample(struct gradient *gradient, uint64_t took_ns, uint64_t in_fl
     took_ns = within(took_ns, 1, TOOK_MOST_NS);
     uint64_t usual_ns = usual_with(gradient, took_ns), limit = gradient->limit;
     gradient->usual_ns = usual_ns;
-    if (usual_ns > 2 * took_ns) { /* an overload is over: it is forgotten faster */
+    if (usual_ns > 2 * took_ns) { /* After an overload, the average decays faster. */
         gradient->usual_ns = usual_ns * 95 / 100;
         gradient->samples = PLAIN;
     }

@@ -1,5 +1,6 @@
 /*
- * A share of a server's answers are errors, or late: the faults fail-answers and slow-answers.
+ * Implements the faults fail-answers and slow-answers, which fail or delay a share of a server's
+ * responses.
  */
 #include "sim/server/server_state.h"
 

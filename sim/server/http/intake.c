@@ -1,5 +1,6 @@
 /*
- * A request or a frame is read: it becomes a job, and waits for a thread or is turned away.
+ * Turns each request or WebSocket frame that a server reads into a job, which waits for a thread or
+ * is rejected.
  */
 #include "sim/net/bus_message.h"
 #include "sim/server/server_state.h"
@@ -40,7 +41,7 @@ COLD static void frame_got(struct world *world, uint32_t id, struct job *j,
         catch_up_frame_read(world, id, j, message);
     if (message->type == WS_CONNECT) {
         j->who = message->ws.who;
-        j->room = (struct ws_room){message->ws.room.first, 1}; /* It gets one reply. */
+        j->room = (struct ws_room){message->ws.room.first, 1}; /* A CONNECT gets one reply. */
     }
     if (message->type != WS_TEXT)
         return;
@@ -81,7 +82,7 @@ void work_request(struct world *world, uint32_t id, uint32_t channel, const stru
     struct server *v = server_of(world, id);
     uint32_t job = rows_take(&world->region, &v->jobs, sizeof(struct job));
     if (job == 0)
-        return; /* the region is full: the world stops */
+        return; /* The region is full, so the simulation stops. */
     struct channel *s = channel_at(world, v, channel);
     struct job *j = job_at(world, v, job);
     j->channel = channel;

@@ -1,4 +1,4 @@
-/* Counts the requests of a server whose callers have gone. */
+/* Counts the requests of a server whose callers have disconnected. */
 #include "sim/server/http/queue_view.h"
 
 #include "sim/server/server_state.h"

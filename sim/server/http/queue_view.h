@@ -1,4 +1,7 @@
-/* Who still waits for what a server has queued and works on: for screens, nothing is kept. */
+/*
+ * Counts, for the screens, a server's requests whose callers have disconnected. The counts are
+ * computed on demand.
+ */
 #ifndef SIM_SERVER_QUEUE_VIEW_H
 #define SIM_SERVER_QUEUE_VIEW_H
 
@@ -6,10 +9,10 @@
 
 struct world;
 
-/* Requests whose caller has closed the connection: nobody will read their answers. */
+/* Requests whose caller has closed the connection, so nobody will read their responses. */
 struct queue_view {
-    uint32_t queued_left;  /* of those that wait for a thread or a loop */
-    uint32_t working_left; /* of those that hold one */
+    uint32_t queued_left;  /* Those waiting for a thread or an event loop. */
+    uint32_t working_left; /* Those that hold a thread. */
 };
 void queue_view_take(const struct world *world, uint32_t server, struct queue_view *view);
 

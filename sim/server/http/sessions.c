@@ -1,15 +1,16 @@
 /*
- * Logins: a visitor's first request begins a session, and its cookie names it from then on.
+ * Implements login sessions. A user's first request starts a session, and a cookie identifies it
+ * from then on.
  *
- * Where the session lives decides who knows it: one server's memory, or a store that all servers
- * ask (spring.session.store-type=redis).  A request whose session is not known is answered 401, and
- * the visitor's next one logs in anew, which ends the login before.  Sentinels may be named in
- * place of the store: each new connection asks them for the master (sim/outbound).
+ * A session is stored either in one server's memory or in a Redis that all servers query
+ * (spring.session.store-type=redis). A request with an unknown session gets 401, and the user's
+ * next request logs in again, which ends the previous login. The setting may name Sentinels instead
+ * of a Redis server, and each new connection then asks them for the master (sim/outbound).
  */
 #include "sim/net/resp.h"
 #include "sim/server/server_state.h"
 
-#define SESSION_BYTES 1000u /* what Spring Session keeps of one */
+#define SESSION_BYTES 1000u /* Size of a session in Spring Session. */
 
 static const char *place_of(const struct world *world, uint32_t id)
 {
@@ -28,14 +29,14 @@ bool sessions_wanted(const struct job *job)
            job->visitor.client != 0;
 }
 
-/* A login that begins is answered with a cookie. */
+/* The response to a new login sets a cookie. */
 static void login_begins(struct job *job)
 {
     job->flags |= HTTP_FLAG_SESSION;
     job->login = http_login(job->number);
 }
 
-/* A 401 that nobody waits for any more logs nobody out. */
+/* A 401 is not counted if the caller has disconnected, because it then logs nobody out. */
 static uint32_t status_of(struct world *world, uint32_t id, const struct job *job, bool known)
 {
     struct server *v = server_of(world, id);
@@ -46,9 +47,9 @@ static uint32_t status_of(struct world *world, uint32_t id, const struct job *jo
     return 401;
 }
 
-/* A first request that its visitor gave up may be served after the one that took its place, and the
- * server cannot tell whose cookie arrived.  So a visitor has two words: the login that was asked
- * for last, and the one that was begun last. */
+/* A first request that the user abandoned may be served after the request that replaced it, and
+ * the server cannot tell which cookie the user received. So each user has two entries: the login
+ * that was requested last, and the one that was started last. */
 enum { ASKED_LAST, BEGUN_LAST, LOGINS };
 
 uint32_t sessions_look(struct world *world, uint32_t id, struct job *job)
@@ -77,7 +78,7 @@ uint32_t sessions_look(struct world *world, uint32_t id, struct job *job)
     return status_of(world, id, job, known);
 }
 
-/* Its key in the store: as long as a real one. */
+/* Returns the session's Redis key, which is as long as a real one. */
 static uint64_t key_of_session(const struct job *job)
 {
     uint64_t visitor = (uint64_t)job->visitor.client << 32 | job->visitor.number;

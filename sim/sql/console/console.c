@@ -1,4 +1,4 @@
-/* The statements of `tell DB`, one after the other. */
+/* Splits the input of `tell DB` into statements, and dispatches and runs them in order. */
 #include "sim/sql/console/console.h"
 
 #include "sim/sql/admin_session.h"
@@ -20,7 +20,8 @@ void console_signal(struct console *tell, uint32_t session, bool terminates)
     tell->has_acted = true;
 }
 
-/* MySQL closes the connection of a killed thread without a word. */
+/* Sends the queued cancel and terminate signals. MySQL closes a killed thread's connection
+ * without an error message. */
 static void signals_send(struct console *tell)
 {
     struct world *world = tell->world;
@@ -57,7 +58,7 @@ static bool select_run(struct console *tell)
     return query_read(&query) && query_answer(&query);
 }
 
-/* SHOW is a SELECT of all of a view; LIKE is about its first column. */
+/* Runs SHOW as a SELECT of all columns of a view. LIKE filters on the first column. */
 static bool view_show(struct console *tell, const char *name)
 {
     struct query query = {.tell = tell, .view = console_view(tell, name), .limit = UINT64_MAX};
@@ -71,7 +72,7 @@ static bool view_show(struct console *tell, const char *name)
         query.where = query_expression(&query);
     if (tell->failed || !console_ends(tell))
         return false;
-    /* As one row these are wider than any screen: people always ask for them with \G. */
+    /* These rows are wider than any screen, so administrators always request them with \G. */
     tell->vertical =
         tell->vertical || strcmp(name, "replica status") == 0 || strcmp(name, "slave status") == 0;
     return query_answer(&query);
@@ -82,7 +83,7 @@ static bool mysql_show(struct console *tell)
     static const struct {
         const char *words, *view;
         unsigned in;
-        const char *instead; /* What the other dialect calls it. */
+        const char *instead; /* The equivalent command in the other dialect. */
     } shows[] = {{"PROCESSLIST", "processlist", IN_INNODB, NULL},
                  {"STATUS", "global_status", IN_INNODB, NULL},
                  {"VARIABLES", "global_variables", IN_INNODB, NULL},
@@ -149,7 +150,8 @@ static bool checkpoint_run(struct console *tell)
     return console_done(tell, "CHECKPOINT");
 }
 
-/* It takes time and may wait, so it has a session that outlives the `tell`, and no answer yet. */
+/* Starts an ALTER TABLE or DROP TABLE. The statement takes time and may wait for a lock, so it
+ * runs in a session that outlives the `tell`, and its result is not available yet. */
 static bool table_change(struct console *tell, enum sql_type type)
 {
     char name[CONSOLE_NAME_BYTES];
@@ -224,8 +226,9 @@ static bool statement_run(struct console *tell)
     return console_fail_syntax(tell);
 }
 
-/* The line as it was typed.  The lab has taken double quotes away: around all of it (also behind
- * psql -c, mysql -e) they were no part of it, around a value they were. */
+/* Reconstructs the line as it was typed. The command parser has removed double quotes. Quotes
+ * around the whole statement (also after psql -c or mysql -e) were not part of the SQL, but
+ * quotes around a value were, so those are restored. */
 static void line_make(const struct command *words, struct text *line)
 {
     const char *first = command_word(words, 0), *option = command_word(words, 1);
@@ -250,7 +253,8 @@ static void line_make(const struct command *words, struct text *line)
     }
 }
 
-/* A question changes nothing, so it opens no session where it would get one. */
+/* Returns true if the database refuses the login. A query must not change the world, so no
+ * session is opened when the login is certain to succeed. */
 static bool is_refused(struct world *world, uint32_t id, struct text *answer)
 {
     const struct sql *db = sql_of(world, id);
@@ -296,7 +300,7 @@ bool sql_tell(struct world *world, uint32_t id, const struct command *words, str
         *error = tell.error;
         return false;
     }
-    /* What came before it has happened, so the command as a whole has not failed. */
+    /* Earlier statements have already taken effect, so the command as a whole does not fail. */
     error_add(answer, &tell.error, LANGUAGE_EN);
     text_add_char(answer, '\n');
     return true;

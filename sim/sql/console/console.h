@@ -1,14 +1,18 @@
-/* `tell DB SQL...`: what an administrator asks with psql or the mysql client, and their answers. */
+/*
+ * The SQL console behind `tell DB SQL...`, which runs an administrator's statements and prints the
+ * results as psql or the mysql client would.
+ */
 #ifndef SIM_SQL_CONSOLE_CONSOLE_H
 #define SIM_SQL_CONSOLE_CONSOLE_H
 
 #include "sim/engine/world.h"
 
-/* kind->tell.  An error of the database is an answer; `error` is for SQL that is not simulated. */
+/* Implements kind->tell. Database errors are printed to `answer`; `error` is only for SQL that
+ * the lab does not simulate. */
 bool sql_tell(struct world *world, uint32_t id, const struct command *words, struct text *answer,
               struct error *error);
 
-/* kind->tells. */
+/* Example statements for kind->tells. */
 #define POSTGRES_TELLS                                                                             \
     "SELECT * FROM pg_stat_activity|SELECT * FROM pg_locks|SELECT * FROM pg_stat_replication|"     \
     "SELECT * FROM pg_replication_slots|"                                                          \

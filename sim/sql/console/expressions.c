@@ -1,4 +1,4 @@
-/* The value of an expression for one row, and how values are read, compared and printed. */
+/* Evaluates an expression for one row, and parses, compares and prints values. */
 #include "sim/engine/ascii.h"
 #include "sim/sql/console/internal.h"
 
@@ -62,7 +62,8 @@ void datum_add(const struct console *tell, struct text *text, const struct datum
     }
 }
 
-/* Digits at the beginning, at most 18; returns what follows them, NULL when there are none. */
+/* Parses up to 18 leading digits. Returns the text after them, or NULL if there are no digits or
+ * too many. */
 static const char *digits_read(const char *words, uint64_t *number)
 {
     size_t count = strspn(words, "0123456789");
@@ -74,7 +75,7 @@ static const char *digits_read(const char *words, uint64_t *number)
     return words + count;
 }
 
-/* 5 seconds, 1min, 00:01:30. */
+/* Parses an interval such as `5 seconds`, `1min` or `00:01:30`. */
 static bool interval_read(const char *words, uint64_t *ns)
 {
     static const struct {
@@ -120,7 +121,7 @@ bool datum_as(struct datum *datum, enum datum_type type)
     return true;
 }
 
-/* NULL is last in PostgreSQL and first in MySQL, whose texts also compare without case. */
+/* NULL sorts last in PostgreSQL and first in MySQL. MySQL also compares text case-insensitively. */
 int datum_compare(const struct console *tell, const struct datum *a, const struct datum *b)
 {
     if (a->type == DATUM_NULL || b->type == DATUM_NULL)
@@ -137,7 +138,8 @@ int datum_compare(const struct console *tell, const struct datum *a, const struc
 
 bool console_like(const char *words, const char *pattern, bool any_case)
 {
-    const char *star = NULL, *tried = NULL; /* behind the last %, and what it has taken so far */
+    /* The pattern after the last %, and the end of the text that this % has matched so far. */
+    const char *star = NULL, *tried = NULL;
     while (*words != 0) {
         const char *letter = pattern + (pattern[0] == '\\' && pattern[1] != 0);
         if (*pattern == '%') {
@@ -157,7 +159,7 @@ bool console_like(const char *words, const char *pattern, bool any_case)
     return pattern[strspn(pattern, "%")] == 0;
 }
 
-/* MySQL takes a text that is no number for 0. */
+/* Converts a value to `type`. Invalid text is an error in PostgreSQL, but MySQL treats it as 0. */
 static void must_be(struct console *tell, struct datum *datum, enum datum_type type)
 {
     static const char *const names[] = {"",          "text",     "integer", "boolean",
@@ -208,7 +210,7 @@ static void sum_value(struct console *tell, bool minus, struct datum *a, struct 
     datum_put(a, type, minus ? left - right : left + right);
 }
 
-/* The result takes the place of `a`. */
+/* Applies a binary operator and stores the result in `a`. */
 static void pair_value(struct console *tell, const struct node *node, struct datum *a,
                        struct datum *b)
 {
@@ -275,11 +277,11 @@ void query_value(struct query *query, uint8_t index, struct datum *datum)
     } else {
         struct datum right;
         query_value(query, node->left, datum);
-        /* What is decided already calls nothing more: ... AND pg_terminate_backend(pid). */
+        /* AND short-circuits, which matters for `... AND pg_terminate_backend(pid)`. */
         bool decided = node->type == NODE_AND && datum->number == 0 &&
                        (datum->type != DATUM_NULL || query->nodes[node->right].type == NODE_CALL);
         query_value(query, decided ? 0 : node->right, &right);
-        if (node->left == 0) /* -a */
+        if (node->left == 0) /* Unary minus. */
             datum_put(datum, DATUM_NUMBER, 0);
         pair_value(query->tell, node, datum, &right);
     }

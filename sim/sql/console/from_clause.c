@@ -1,4 +1,4 @@
-/* What may stand behind FROM: a view by its name, or a table. */
+/* Resolves the name in a FROM clause to a system view or a table, and plans the table's scan. */
 #include "sim/sql/lock_queue.h"
 #include "sim/sql/row_index.h"
 #include "sim/sql/console/internal.h"

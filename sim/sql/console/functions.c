@@ -1,9 +1,9 @@
-/* The functions of a SELECT. */
+/* Implements the SQL functions that a SELECT can call. */
 #include "sim/sql/lock_queue.h"
 #include "sim/sql/console/internal.h"
 
 #define BLOCKERS_SHOWN 16u
-#define SHOWN_MOST     10240 /* pg_size_pretty goes on to the next unit here */
+#define SHOWN_MOST     10240 /* pg_size_pretty switches to the next unit at this value. */
 
 static void now_call(struct query *query, const struct datum *arguments, struct datum *result)
 {
@@ -84,7 +84,7 @@ static void blocking_call(struct query *query, const struct datum *arguments, st
     text_add(&text, count > BLOCKERS_SHOWN ? ",...}" : "}");
 }
 
-/* An array is its text here. */
+/* Arrays are stored as text, so this counts the commas. */
 static void cardinality_call(struct query *query, const struct datum *arguments,
                              struct datum *result)
 {

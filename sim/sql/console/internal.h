@@ -1,4 +1,7 @@
-/* Inside `tell DB`: a statement's words, its expressions, and the views that SELECT reads. */
+/*
+ * Internal declarations of the SQL console (`tell DB`): tokens, expressions, and the views that
+ * SELECT reads.
+ */
 #ifndef SIM_SQL_CONSOLE_INTERNAL_H
 #define SIM_SQL_CONSOLE_INTERNAL_H
 
@@ -6,17 +9,17 @@
 
 #define CONSOLE_NAME_BYTES 64u
 #define CONSOLE_TEXT_BYTES 256u
-#define CONSOLE_NODES      128u /* parts of the expressions of one statement */
+#define CONSOLE_NODES      128u /* Maximum expression nodes in one statement. */
 #define CONSOLE_COLUMNS    32u
-#define CONSOLE_ACTS       4u /* calls of functions that change something, in one statement */
+#define CONSOLE_ACTS       4u /* Maximum calls with side effects in one statement. */
 
 enum token_type {
     TOKEN_END,
     TOKEN_WORD,
-    TOKEN_NAME, /* in quotes */
+    TOKEN_NAME, /* A quoted identifier. */
     TOKEN_NUMBER,
     TOKEN_STRING,
-    TOKEN_OPEN, /* a quote that never ends */
+    TOKEN_OPEN, /* An unterminated quoted string. */
     TOKEN_SIGN
 };
 
@@ -26,50 +29,55 @@ struct token {
     size_t bytes;
 };
 
-/* One `tell`: a session of an administrator that lasts no time. */
+/* The state of one `tell` command, an administrator's session that takes no simulated time. */
 struct console {
     struct world *world;
     uint32_t id;
     uint32_t pid;
-    uint32_t likely;     /* the session that was looked at last: a pid is mostly its */
-    bool mysql, mariadb; /* of MariaDB both */
-    bool vertical;       /* \G */
+    uint32_t likely;     /* The last session visited, which pid lookups try first. */
+    bool mysql, mariadb; /* Both are true for MariaDB. */
+    bool vertical;       /* The statement ended with \G. */
     bool failed;
-    bool has_acted;      /* something has changed */
-    unsigned own_signal; /* enum sql_error: the statement has ended its own session, or itself */
+    bool has_acted; /* A statement has changed the world. */
+    /* An enum sql_error, set if the statement canceled itself or terminated its own session. */
+    unsigned own_signal;
     const char *line;
-    const char *statement, *behind; /* where it began; where the token before this one ended */
+    /* The start of the statement, and the end of the previous token. */
+    const char *statement, *behind;
     struct token token;
     struct text *answer;
-    struct error error;           /* of the lab: the database itself would not refuse this */
-    uint64_t lock_timeout_ns;     /* SET */
-    struct vector signals;        /* sent when the statement is over */
+    struct error error; /* A limitation of the lab; the real database would accept the statement. */
+    uint64_t lock_timeout_ns;     /* The lock timeout from SET. */
+    struct vector signals;        /* Signals to send when the statement ends. */
     uint32_t table;               /* The number of the declared table that a SELECT reads. */
-    uint64_t first_row, last_row; /* The rows that it has to look at, counted from 1. */
+    uint64_t first_row, last_row; /* The range of rows to scan, counted from 1. */
 };
 
 /* console.c */
 void console_signal(struct console *tell, uint32_t session, bool terminates);
 /* For input that the lab accepts but the real server refuses: names the error and what works. */
 void console_note(struct console *tell, const char *error, const char *advice, const char *name);
-bool console_done(struct console *tell,
-                  const char *tag); /* of a change; `tag` is what psql prints */
+/* Reports a successful change. `tag` is the command tag that psql prints. */
+bool console_done(struct console *tell, const char *tag);
 
-/* --- lexer.c.  All that fail return false; only the first error of a statement is said. ---
- */
-bool console_same(const char *a, size_t bytes, const char *b);     /* case does not count */
-size_t console_width(const char *words, size_t bytes);             /* in letters */
-void token_text(const struct token *token, char *to, size_t room); /* without its quotes */
+/* --- lexer.c. Failures return false. Only a statement's first error is reported. -------------- */
+bool console_same(const char *a, size_t bytes, const char *b); /* Ignores case. */
+size_t console_width(const char *words, size_t bytes);         /* Counts UTF-8 characters. */
+/* Copies the text without its quotes. */
+void token_text(const struct token *token, char *to, size_t room);
 void console_next(struct console *tell);
 bool console_is(const struct console *tell, const char *word);
-bool console_is_listed(const char *name, const char *words); /* which have blanks between them */
+bool console_is_listed(const char *name, const char *words); /* `words` is separated by spaces. */
 bool console_is_one_of(const struct console *tell, const char *words);
-bool console_takes(struct console *tell, const char *words); /* all of them, or none */
+/* Consumes all of the words, or none. */
+bool console_takes(struct console *tell, const char *words);
 bool console_needs(struct console *tell, const char *words);
-bool console_ends(struct console *tell); /* the statement must be over here */
+bool console_ends(struct console *tell); /* Fails unless the statement ends here. */
 bool console_name(struct console *tell, char name[CONSOLE_NAME_BYTES]);
-bool console_last_name(struct console *tell, char name[CONSOLE_NAME_BYTES]); /* of a.b.c */
-/* Templates with {0} and {1}; `at`: the place in the line, or NULL. */
+/* Reads a.b.c and keeps c. */
+bool console_last_name(struct console *tell, char name[CONSOLE_NAME_BYTES]);
+/* Prints a database error. The messages are templates with {0} and {1}. `at` is the error's
+ * position in the line, or NULL. */
 bool console_fail(struct console *tell, const char *at, const char *postgres, const char *mysql,
                   const char *a, const char *b);
 bool console_fail_syntax(struct console *tell);
@@ -82,7 +90,7 @@ enum datum_type {
     DATUM_TEXT,
     DATUM_NUMBER,
     DATUM_BOOLEAN,
-    DATUM_TIME, /* ns of the simulated clock */
+    DATUM_TIME, /* Nanoseconds on the simulated clock. */
     DATUM_INTERVAL,
     DATUM_LSN
 };
@@ -99,15 +107,16 @@ static inline void datum_put(struct datum *datum, enum datum_type type, uint64_t
     datum->number = (int64_t)number;
     datum->text[0] = 0;
 }
-/* Makes it an empty text, to be added to. */
+/* Sets the datum to an empty string and returns a text for appending to it. */
 static inline struct text datum_text(struct datum *datum)
 {
     datum_put(datum, DATUM_TEXT, 0);
     return TEXT(datum->text);
 }
-void datum_put_text(struct datum *datum, const char *words); /* NULL: NULL */
+void datum_put_text(struct datum *datum, const char *words); /* A null pointer yields SQL NULL. */
 void datum_add(const struct console *tell, struct text *text, const struct datum *datum);
-/* A text becomes what it is compared with; false: it is no such thing. */
+/* Converts a text datum to `type` and leaves other datums unchanged. Returns false if the text
+ * is not a valid value of that type. */
 bool datum_as(struct datum *datum, enum datum_type type);
 int datum_compare(const struct console *tell, const struct datum *a, const struct datum *b);
 bool console_like(const char *words, const char *pattern, bool any_case);
@@ -122,15 +131,15 @@ static inline bool console_is_in(const struct console *tell, unsigned in)
 
 struct view_column {
     const char *name;
-    uint16_t field; /* what `cell` knows it by */
-    bool rare;      /* `*` leaves it out */
+    uint16_t field; /* The id that is passed to `cell`. */
+    bool rare;      /* `SELECT *` omits this column. */
 };
 
 struct view {
     const char *name;
     unsigned in;
-    const struct view_column *columns; /* ends with a NULL name */
-    /* The row after this one, the first after 0; 0: there is no more. */
+    const struct view_column *columns; /* Ends with a NULL name. */
+    /* Returns the row after `row`, or the first row if `row` is 0. Returns 0 after the last row. */
     uint64_t (*next)(struct console *tell, uint64_t row);
     void (*cell)(struct console *tell, uint64_t row, unsigned field, struct datum *datum);
 };
@@ -139,30 +148,30 @@ struct query;
 struct function {
     const char *name;
     unsigned in;
-    uint8_t least, most; /* arguments */
-    bool acts;           /* it changes something: called once, and not for each row */
+    uint8_t least, most; /* The minimum and maximum number of arguments. */
+    bool acts;           /* It has side effects, so it is called once instead of once per row. */
     void (*call)(struct query *query, const struct datum *arguments, struct datum *result);
 };
 
-/* Each ends with a NULL name. */
+/* Each array ends with a NULL name. */
 extern const struct view console_session_views[], console_setting_views[], console_copy_views[];
 extern const struct view_column console_variable_columns[];
 
-/* The session with this pid; 0: none, or the asker's own. */
+/* Returns the session with this pid, or 0 if there is none or the pid is the console's own. */
 uint32_t console_session_of(const struct console *tell, uint64_t pid);
-/* SQL_NO_NUMBER with the error. */
+/* Returns the table's number. On failure, reports the error and returns SQL_NO_NUMBER. */
 uint16_t console_table(struct console *tell, const char *name, const char *at);
 const struct view *console_view(const struct console *tell, const char *name);
 const struct function *console_function(const struct console *tell, const char *name);
 
-/* --- a SELECT --------------------------------------------------------------------------------- */
+/* --- SELECT ----------------------------------------------------------------------------------- */
 
 enum node_type {
-    NODE_VALUE, /* a literal: its token, of the type `number` */
+    NODE_VALUE, /* A literal. `token` holds its text and `number` its type. */
     NODE_COLUMN,
     NODE_SETTING,
     NODE_CALL,
-    NODE_COUNT, /* up to NODE_SUM: over the rows of a group */
+    NODE_COUNT, /* The types from here to NODE_SUM aggregate the rows of a group. */
     NODE_MIN,
     NODE_MAX,
     NODE_SUM,
@@ -170,8 +179,8 @@ enum node_type {
     NODE_AND,
     NODE_NOT,
     NODE_IS_NULL,
-    NODE_COMPARE, /* number: a bit each for less, equal, greater */
-    NODE_LIKE,    /* number: case does not count */
+    NODE_COMPARE, /* `number` is a mask of LESS, EQUAL and GREATER. */
+    NODE_LIKE,    /* A nonzero `number` ignores case. */
     NODE_PLUS,
     NODE_MINUS
 };
@@ -180,16 +189,16 @@ enum { LESS = 1, EQUAL = 2, GREATER = 4 };
 
 struct node {
     uint8_t type;        /* enum node_type */
-    uint8_t left, right; /* nodes from 1; of a call its arguments */
-    uint8_t act;         /* its result in `acted`, from 1 */
-    uint32_t number;     /* of a column its field */
+    uint8_t left, right; /* Child nodes, counted from 1. For a call, these are the arguments. */
+    uint8_t act;         /* The index of the call's result in `acted`, counted from 1. */
+    uint32_t number;     /* For a column, its field. */
     struct token token;
     const struct function *function;
 };
 
 struct output {
     uint8_t node;
-    bool descending; /* in ORDER BY */
+    bool descending; /* Used in ORDER BY. */
     char name[CONSOLE_NAME_BYTES];
 };
 
@@ -198,42 +207,42 @@ struct outputs {
     struct output at[CONSOLE_COLUMNS];
 };
 
-/* Rows of the view that make one row of the answer. */
+/* The rows of a view that produce one row of the result. */
 struct group {
-    uint64_t row; /* the first */
+    uint64_t row; /* The group's first row. */
     uint32_t first, count;
 };
 
 struct query {
     struct console *tell;
-    const struct view *view; /* NULL: one row without columns */
+    const struct view *view; /* If NULL, the query reads one row with no columns. */
     struct view table_view;  /* The view of a declared table. */
     struct node nodes[CONSOLE_NODES + 1];
     unsigned node_count, depth, act_count;
     struct outputs columns, groups, order;
     uint8_t where;
     bool aggregates;
-    bool counted; /* the rows are only counted: `count` of them */
-    bool signals; /* this is the pass in which signals are sent */
+    bool counted; /* The rows are not scanned; `count` holds their number. */
+    bool signals; /* Functions send their signals during this pass. */
     uint64_t count, limit;
-    struct vector rows; /* struct group, of one row each */
-    struct group group; /* that is looked at now */
+    struct vector rows; /* The matching rows, each as a struct group of one row. */
+    struct group group; /* The group that is being evaluated. */
     struct datum acted[CONSOLE_ACTS];
 };
 
-/* select_parser.c.  Nodes: 0 after an error. */
+/* select_parser.c. Functions that return a node return 0 after an error. */
 uint8_t query_node(struct query *query, enum node_type type, uint8_t left, uint8_t right);
 uint8_t query_expression(struct query *query);
 bool query_all_columns(struct query *query);
-bool query_read(struct query *query); /* behind the word SELECT */
+bool query_read(struct query *query); /* Parses what follows the keyword SELECT. */
 /* expressions.c */
 void query_value(struct query *query, uint8_t index, struct datum *datum);
-/* select_executor.c: runs it and prints the answer. */
+/* select_executor.c: executes the query and prints the result. */
 bool query_answer(struct query *query);
 /* result_format.c */
 void query_print(struct query *query, const struct group *groups, uint32_t count);
 
-/* from_clause.c: makes the query one of a table with rows. */
+/* from_clause.c: makes the named table the query's source. */
 bool query_from_table(struct query *query, const char *name, const char *at);
 /* Decides which rows of a declared table the query reads, and refuses a scan of too many. */
 bool query_plan(struct query *query);
@@ -243,8 +252,8 @@ bool console_start(struct console *tell);
 bool console_stop(struct console *tell);
 /* settings.c */
 bool console_setting(struct console *tell, const char *name, struct datum *datum);
-bool console_set(struct console *tell);          /* behind SET */
-bool console_alter_system(struct console *tell); /* behind ALTER SYSTEM */
+bool console_set(struct console *tell);          /* Parses and runs what follows SET. */
+bool console_alter_system(struct console *tell); /* Parses and runs what follows ALTER SYSTEM. */
 void console_reload(struct console *tell);
 
 #endif

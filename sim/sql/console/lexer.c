@@ -1,8 +1,8 @@
-/* The words of a statement, and its errors as psql and the mysql client print them. */
+/* Splits a statement into tokens, and prints errors as psql and the mysql client do. */
 #include "sim/engine/ascii.h"
 #include "sim/sql/console/internal.h"
 
-#define NEAR_BYTES 80u /* of what MySQL quotes after a syntax error */
+#define NEAR_BYTES 80u /* How much of the input MySQL quotes after a syntax error. */
 
 static bool is_letter(char c)
 {
@@ -17,7 +17,8 @@ bool console_same(const char *a, size_t bytes, const char *b)
     return b[bytes] == 0;
 }
 
-/* Behind the closing quote; 0: there is none.  Two quotes in a row stand for one. */
+/* Returns the length up to and including the closing quote, or 0 if there is none. A doubled
+ * quote is an escaped quote. */
 static size_t quoted_bytes(const char *at)
 {
     for (size_t i = 1; at[i] != 0; i++)
@@ -121,7 +122,7 @@ void token_text(const struct token *token, char *to, size_t room)
         i += quoted && token->at[i] == token->at[0];
     }
     for (; used != 0 && i < end && ((unsigned char)token->at[i] & 0xC0) == 0x80; i--)
-        used--; /* no half of a letter */
+        used--; /* Do not cut a UTF-8 character in half. */
     to[used] = 0;
 }
 
@@ -153,7 +154,7 @@ size_t console_width(const char *words, size_t bytes)
     return width;
 }
 
-/* psql shows the line, and under it where the error is. */
+/* psql prints the line, with a caret under the error's position. */
 static void place_add(const struct console *tell, const char *at)
 {
     text_printf(tell->answer, "LINE 1: %s\n        ", tell->line);
@@ -187,7 +188,8 @@ bool console_fail_lab(struct console *tell, const struct error_code *id, const c
 
 bool console_fail_syntax(struct console *tell)
 {
-    /* Right SQL, probably: to call it wrong would be a lie. */
+    /* These keywords probably indicate valid SQL, so they are reported as not simulated instead
+     * of as a syntax error. */
     static const char real[] =
         "ANALYZE BETWEEN BINARY CALL CASE CHANGE COLUMNS COMMIT COPY CREATE DATABASES DELETE "
         "DESCRIBE DISTINCT ENGINE GRANTS INDEX WARNINGS "

@@ -1,10 +1,12 @@
-/* The views of copies and counters: pg_stat_replication, slots, SHOW REPLICA STATUS, SHOW STATUS.
+/*
+ * Implements the replication and statistics views, such as pg_stat_replication,
+ * pg_replication_slots, SHOW REPLICA STATUS and SHOW STATUS.
  */
 #include "sim/sql/backup.h"
 #include "sim/sql/sql.h"
 #include "sim/sql/console/internal.h"
 
-/* A view here lists all values of a row, and takes the one that is asked for. */
+/* One value of a row. The views here build all values of a row and then pick the requested one. */
 struct item {
     enum datum_type type;
     uint64_t number;
@@ -109,7 +111,7 @@ static void slot_cell(struct console *tell, uint64_t row, unsigned field, struct
     item_put(&items[field], datum);
 }
 
-/* PostgreSQL has a row only while the process that receives is there. */
+/* PostgreSQL shows a row only while the WAL receiver is running. */
 static uint64_t receiver_next(struct console *tell, uint64_t row)
 {
     struct receiver_row receiver;
@@ -246,7 +248,8 @@ static void database_cell(struct console *tell, uint64_t row, unsigned field, st
     item_put(&items[field], datum);
 }
 
-/* A row of SHOW STATUS, from 1; false: there are no more.  The asker counts, too. */
+/* Reads a row of SHOW STATUS, counted from 1. Returns false after the last row. The counts
+ * include the console's own session. */
 static bool status_read(const struct console *tell, uint64_t row, const char **name,
                         struct item *item)
 {
@@ -305,7 +308,7 @@ static void status_cell(struct console *tell, uint64_t row, unsigned field, stru
         text_add_u64(&text, item.number);
 }
 
-/* Names with a blank are only for SHOW. */
+/* Views whose names contain a space are reachable only through SHOW. */
 const struct view console_copy_views[] = {
     {"pg_stat_replication", IN_POSTGRES, replicas, replica_next, replica_cell},
     {"pg_replication_slots", IN_POSTGRES, slots, slot_next, slot_cell},

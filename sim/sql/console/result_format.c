@@ -1,4 +1,4 @@
-/* The rows of an answer, as psql and the mysql client lay them out. */
+/* Formats result rows as psql and the mysql client do. */
 #include "sim/sql/admin_session.h"
 #include "sim/sql/console/internal.h"
 
@@ -32,7 +32,8 @@ static size_t name_width(const struct query *query, unsigned column)
     return console_width(query->columns.at[column].name, CONSOLE_NAME_BYTES);
 }
 
-/* Each value is asked for once here: this is where signals go out. */
+/* Computes the column widths. This pass evaluates each value exactly once, so it is also the
+ * pass that sends signals. */
 static void measure(struct query *query, const struct group *groups, uint32_t count,
                     struct layout *layout)
 {

@@ -1,4 +1,4 @@
-/* Runs a SELECT that was read: filters, groups and sorts the rows of its view. */
+/* Executes a parsed SELECT: filters, groups and sorts the rows of its view. */
 #include "sim/sql/console/internal.h"
 
 static struct group *group_at(const struct query *query, const struct vector *groups, uint32_t i)
@@ -22,7 +22,8 @@ static bool is_same(const struct query *query, uint8_t a, uint8_t b)
 
 static bool column_find(struct query *query, struct node *node)
 {
-    /* The real views have these: to call them unknown would be a lie. */
+    /* The real views have these columns, so they are reported as not simulated instead of as
+     * unknown. */
     static const char left_out[] =
         "pid usename client_port backend_start backend_xid backend_xmin query_id write_lag "
         "flush_lag "
@@ -42,7 +43,8 @@ static bool column_find(struct query *query, struct node *node)
                         "1054 (42S22): Unknown column '{0}' in 'field list'", name, NULL);
 }
 
-/* `of_group`: it is asked for a group, and else for one row. */
+/* Checks the use of aggregates and ungrouped columns in an expression. `per_group` is true if
+ * the expression is evaluated for a group, and false if for a single row. */
 static bool fits(struct query *query, uint8_t index, bool of_group)
 {
     const struct node *node = &query->nodes[index];
@@ -82,7 +84,7 @@ static bool query_check(struct query *query)
 {
     for (unsigned i = 1; i <= query->node_count; i++) {
         struct node *node = &query->nodes[i];
-        /* The rows of a table are numbers and no more. */
+        /* When rows are only counted, count(*) is the only query that can be answered. */
         if (query->counted && (node->left != 0 || node->type == NODE_COLUMN || query->where != 0 ||
                                !query->aggregates))
             return console_fail_lab(query->tell, ERROR_SQL_ONLY_COUNT, NULL);
@@ -125,7 +127,7 @@ static int keys_compare(struct query *query, const struct outputs *keys, const s
     return 0;
 }
 
-/* By merging, so that equals keep their order, and a large group is looked at seldom. */
+/* A merge sort, because it is stable and evaluates a large group only a few times. */
 static void groups_sort(struct query *query, const struct outputs *keys, struct vector *groups)
 {
     struct region *region = &query->tell->world->region;

@@ -1,4 +1,4 @@
-/* Reads a SELECT into nodes, and looks its names up in the view. */
+/* Parses a SELECT into expression nodes, and resolves its view and functions. */
 #include "sim/engine/ascii.h"
 #include "sim/sql/console/internal.h"
 
@@ -56,7 +56,7 @@ uint8_t query_node(struct query *query, enum node_type type, uint8_t left, uint8
     return (uint8_t)query->node_count;
 }
 
-/* Node 0 takes what is written after an error. */
+/* Sets the node's `number`. After an error `node` is 0, a dummy node that absorbs the write. */
 static uint8_t numbered(struct query *query, uint8_t node, unsigned number)
 {
     query->nodes[node].number = number;
@@ -68,7 +68,7 @@ static uint8_t literal(struct query *query, enum datum_type type)
     uint8_t node = numbered(query, query_node(query, NODE_VALUE, 0, 0), type);
     struct datum datum;
     if (node != 0)
-        query_value(query, node, &datum); /* says what is wrong with it */
+        query_value(query, node, &datum); /* Reports an invalid literal. */
     console_next(query->tell);
     return node;
 }
@@ -112,7 +112,7 @@ static uint8_t call(struct query *query, const char *name, const char *at)
     return node;
 }
 
-/* A column, a function or a setting; the node's token is the last part of a.b.c. */
+/* Parses a column, a function call or a setting. The node's token is the last part of a.b.c. */
 static uint8_t named(struct query *query, enum node_type type)
 {
     struct console *tell = query->tell;
@@ -150,11 +150,11 @@ static uint8_t single(struct query *query)
                                              : named(query, NODE_COLUMN);
 }
 
-/* a IN (b, c) is a = b OR a = c. */
+/* Parses `a IN (b, c)` as `a = b OR a = c`. */
 static uint8_t one_of(struct query *query, uint8_t left)
 {
     uint8_t all = 0;
-    if (query->nodes[left].type >= NODE_CALL) /* it would be worked out once for each */
+    if (query->nodes[left].type >= NODE_CALL) /* The left side would be evaluated once per item. */
         return console_fail_lab(query->tell, ERROR_SQL_NOT_SIMULATED, "(...) IN");
     do {
         uint8_t right = query_expression(query);
@@ -181,7 +181,8 @@ static uint8_t at_level(struct query *query, enum level level)
         uint8_t node = console_takes(tell, "-") ? query_node(query, NODE_MINUS, 0, single(query))
                                                 : single(query);
         while (!tell->failed && !tell->mysql && console_takes(tell, "::"))
-            console_name(tell, type); /* a text becomes what it is compared with, anyway */
+            /* Casts are ignored, because comparisons convert text anyway. */
+            console_name(tell, type);
         return node;
     }
     while (level == LEVEL_COMPARE && console_takes(tell, "NOT"))
@@ -239,7 +240,8 @@ bool query_all_columns(struct query *query)
     return true;
 }
 
-/* psql heads a column with the name of its column or function, mysql with what was typed. */
+/* Parses an output column. psql uses the column's or function's name as the heading, and mysql
+ * uses the text as typed. */
 static bool column_read(struct query *query)
 {
     struct console *tell = query->tell;
@@ -265,7 +267,7 @@ static bool column_read(struct query *query)
     return true;
 }
 
-/* In GROUP BY and ORDER BY a number or a name may stand for a column of the answer. */
+/* In GROUP BY and ORDER BY, a number or a name may refer to an output column. */
 static uint8_t key_read(struct query *query)
 {
     uint8_t node = query_expression(query);
@@ -301,7 +303,7 @@ static void keys_read(struct query *query, struct outputs *keys)
     } while (console_takes(query->tell, ","));
 }
 
-/* What follows FROM.  It is read before the columns, which depend on it. */
+/* Parses the FROM clause. It is parsed before the columns because they depend on it. */
 static bool from_read(struct query *query)
 {
     struct console *tell = query->tell;

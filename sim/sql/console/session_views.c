@@ -1,4 +1,7 @@
-/* The views of sessions and their locks: pg_stat_activity, pg_locks, processlist, innodb_trx. */
+/*
+ * Implements the views of sessions and their locks: pg_stat_activity, pg_locks, processlist and
+ * innodb_trx.
+ */
 #include "sim/sql/lock_queue.h"
 #include "sim/sql/named_locks.h"
 #include "sim/sql/query.h"
@@ -34,7 +37,7 @@ enum field {
     FIELD_GRANTED
 };
 
-/* What each state is called. */
+/* The name of each session state in each database. */
 static const struct {
     const char *wait_type, *wait, *mysql, *mariadb;
 } states[] = {
@@ -50,7 +53,7 @@ static const struct {
                             "Waiting for semi-sync ACK from slave"},
 };
 
-/* The row behind those of the sessions is the asker's own. */
+/* The console's own session is the row after all other sessions. */
 static uint64_t own_row(const struct console *tell)
 {
     return sql_of(tell->world, tell->id)->sessions.used + 1u;
@@ -99,7 +102,8 @@ static bool is_at_work(const struct sql_session *session)
     return session->state > SESSION_IDLE;
 }
 
-/* InnoDB hears of a transaction with its first row: not while it waits for its table. */
+/* InnoDB registers a transaction when it first accesses a row, so a session that waits for a
+ * table lock is not listed. */
 static uint64_t transaction_next(struct console *tell, uint64_t row)
 {
     while (++row < own_row(tell)) {
@@ -161,7 +165,8 @@ static void query_put(const struct console *tell, const struct sql_session *sess
             arguments);
         return;
     }
-    /* The asker's own would make the column as wide as it is long. */
+    /* The console's own statement is truncated, because it would otherwise make the column very
+     * wide. */
     struct token own = {TOKEN_SIGN, tell->statement, strcspn(tell->statement, ";\\")};
     token_text(&own, datum->text, CONSOLE_NAME_BYTES);
 }
@@ -266,7 +271,8 @@ static void session_cell(struct console *tell, uint64_t row, unsigned field, str
         datum_put_text(datum, words_of(tell, &session, field));
 }
 
-/* PostgreSQL keeps a row's lock in the row: pg_locks has only those who wait for it. */
+/* PostgreSQL stores row locks in the row itself, so pg_locks lists only the sessions that wait
+ * for one. */
 static uint64_t claim_next(struct console *tell, uint64_t row)
 {
     const struct lock_set set = lock_set_of(tell->world, tell->id);

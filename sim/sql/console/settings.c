@@ -1,13 +1,13 @@
-/* Settings by their real names: SHOW, SET GLOBAL, ALTER SYSTEM. */
+/* Reads and changes settings under their real names, for SHOW, SET GLOBAL and ALTER SYSTEM. */
 #include "sim/engine/parameter_number.h"
 #include "sim/sql/sql.h"
 #include "sim/sql/console/internal.h"
 
 #define KIB            1024ull
 #define ISOLATION      "transaction_isolation"
-#define WRITER_THREADS "innodb_log_writer_threads" /* MariaDB does not have it. */
+#define WRITER_THREADS "innodb_log_writer_threads" /* MariaDB does not have this setting. */
 
-/* What no parameter changes. */
+/* Read-only settings that have no parameter in the lab. */
 static const struct {
     const char *name, *value;
     unsigned in;
@@ -22,7 +22,8 @@ static const char of_the_lab[] =
     "statement_cost connection_memory recovery_speed startup replicaof archive_to "
     "source_connect_retry row_cost";
 static const char at_start[] = "max_connections superuser_reserved_connections archive_mode";
-/* The real programs have these: to call them unknown would be a lie. */
+/* The real servers have these settings, so they are reported as not simulated instead of as
+ * unknown. */
 static const char left_out[] =
     "shared_buffers work_mem maintenance_work_mem effective_cache_size wal_buffers wal_keep_size "
     "min_wal_size max_wal_senders max_replication_slots archive_command full_page_writes "
@@ -33,7 +34,7 @@ static const char left_out[] =
     "server_id max_allowed_packet interactive_timeout thread_cache_size slow_query_log "
     "long_query_time sql_mode autocommit datadir max_execution_time";
 
-/* In the largest unit that leaves nothing over. */
+/* Appends a time or a size in the largest unit that divides it exactly. */
 static void postgres_add(struct text *text, uint64_t value, bool is_time)
 {
     static const struct {
@@ -84,7 +85,7 @@ static void fixed_show(const struct console *tell, size_t i, struct datum *datum
     datum_put_text(datum, fixed[i].value != NULL ? fixed[i].value : read_only);
 }
 
-/* FIXED: there is none. */
+/* Returns the setting's index in `fixed`, or FIXED if it is not there. */
 static size_t fixed_find(const struct console *tell, const char *name)
 {
     size_t i = 0;
@@ -93,7 +94,7 @@ static size_t fixed_find(const struct console *tell, const char *name)
     return i;
 }
 
-/* -1 with the error. */
+/* Returns the parameter's index. On failure, reports the error and returns -1. */
 static int parameter_need(struct console *tell, const char *name)
 {
     int place = parameter_find(component_kind(tell->world, tell->id), name);
@@ -119,8 +120,7 @@ bool console_setting(struct console *tell, const char *name, struct datum *datum
     return !tell->failed;
 }
 
-/* --- as a view: the parameters, then what is fixed; in the order of their names ----------------
- */
+/* --- The settings view: parameters and fixed settings, sorted by name ------------------------- */
 
 static const char *setting_name(const struct console *tell, uint64_t row)
 {
@@ -135,7 +135,7 @@ static const char *setting_name(const struct console *tell, uint64_t row)
         return NULL;
     for (const struct old_name *old = kind->old_names; tell->mariadb && old->name != NULL; old++)
         if (old->parameter == row - 1)
-            return old->name; /* MariaDB has kept it */
+            return old->name; /* MariaDB still uses the old name. */
     return kind->parameters[row - 1].name;
 }
 
@@ -169,7 +169,7 @@ const struct view console_setting_views[] = {
     {"global_variables", IN_INNODB, console_variable_columns, setting_next, setting_cell},
     {0}};
 
-/* --- changes ---------------------------------------------------------------------------------- */
+/* --- Changing settings ------------------------------------------------------------------------ */
 
 static bool value_read(struct console *tell, char words[CONSOLE_TEXT_BYTES], bool *is_default)
 {
@@ -232,7 +232,8 @@ static uint64_t value_copy(const struct console *tell, unsigned place, uint64_t 
                : value;
 }
 
-/* The value belongs to the file or the process from now on. */
+/* Stores the value in the configuration file or the running process, which takes ownership of
+ * it. */
 static void value_put(struct console *tell, unsigned place, uint64_t value, bool file)
 {
     const struct kind *kind = component_kind(tell->world, tell->id);
@@ -303,7 +304,8 @@ bool console_alter_system(struct console *tell)
     return (resets || console_needs(tell, "SET")) && change(tell, resets, false, true);
 }
 
-/* Of a session's own settings one matters before the session ends: how long an ALTER waits. */
+/* Handles a session-level SET. Only the lock timeout of an ALTER can take effect before the
+ * console's session ends, so other settings are refused. */
 static bool session_set(struct console *tell)
 {
     char name[CONSOLE_NAME_BYTES], words[CONSOLE_TEXT_BYTES];
